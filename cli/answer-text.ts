@@ -25,7 +25,7 @@ import { prerequisitesInWords } from './commands/prerequisites.ts';
 import { similarInWords } from './commands/similar.ts';
 import { systemInWords, systemsInWords } from './commands/systems.ts';
 import { topicsInWords } from './commands/topics.ts';
-import { completenessNote } from './completeness-note.ts';
+import { completenessNote, largeTopicNote } from './completeness-note.ts';
 import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
 
 const shownPapersOfAuthor = 5;
@@ -76,6 +76,8 @@ export function answerNotes(
     const [shown, total] = [Math.min(papers.length, question.limit ?? usualPapers), truncated?.total ?? papers.length];
     if (shown < total) notes.push(`The nearest ${shown} of ${total} papers; ${toSeeMore(Math.min(total, 50))}.`);
   }
+  const cut = question.of === undefined ? null : largeTopicNote(question.of);
+  if (cut !== null) notes.push(cut);
   const known = completenessNote(answer);
   if (known !== null) notes.push(known);
   return notes.length === 0 ? null : notes.join(' ');

@@ -1,6 +1,6 @@
 /** What the commands that ask one question share: the engine, open for as long as it takes, and what names mean. */
 import type { Engine, Subject } from '../graph/index.ts';
-import { completenessNote } from './completeness-note.ts';
+import { completenessNote, largeTopicNote } from './completeness-note.ts';
 import { printable } from './printable.ts';
 import { configure, type Overrides, openConfiguredEngine, openForQuestions } from './session.ts';
 
@@ -43,5 +43,7 @@ export async function subjectNamed(engine: Engine, text: string): Promise<Subjec
       printable(`"${text}" is taken as a ${likeliest.kind}; it may also mean ${also.join(', ')}.\n`),
     );
   }
+  const cut = largeTopicNote(likeliest);
+  if (cut !== null) process.stderr.write(printable(`${cut}\n`));
   return likeliest;
 }

@@ -1,4 +1,6 @@
 /** What the graph does not know of the papers behind an answer, for standard error; null when it knows all. */
+import type { Subject } from '../graph/index.ts';
+
 interface Completeness {
   readonly papersWithReferences: number;
   readonly papers: number;
@@ -9,4 +11,9 @@ export function completenessNote(answer: object): string | null {
   const { papersWithReferences, papers } = answer.completeness as Completeness;
   if (papersWithReferences >= papers) return null;
   return `References are known of ${papersWithReferences} of ${papers} papers here, so there may be more.`;
+}
+
+export function largeTopicNote({ text, papers, total }: Subject): string | null {
+  if (total === undefined) return null;
+  return `${total.toLocaleString('en')} papers are about ${text}; the ${papers.length.toLocaleString('en')} most cited stand for it here.`;
 }

@@ -11,6 +11,11 @@ export const subject = z
     text: z.string().describe('Its name'),
     kind: z.enum(subjectKinds),
     papers: z.array(z.string()).describe('The papers that stand for it, the most typical first'),
+    total: z
+      .int()
+      .min(0)
+      .exactOptional()
+      .describe('How many papers carry a topic, when `papers` are only the most cited of them'),
     system: z
       .string()
       .exactOptional()

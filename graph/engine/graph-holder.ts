@@ -12,7 +12,7 @@ import type { GraphStore, StoreStats } from '../store/graph-store.ts';
 import { followChanges } from './follow-changes.ts';
 import { type KnownPapers, readKnownPapers, toFacts } from './load-facts.ts';
 import { type LoadedGraph, StaleGraphError } from './loaded-graph.ts';
-import { type PaperNames, readPaperNames } from './names/paper-names.ts';
+import { type NamedPapers, readNamedPapers } from './names/paper-names.ts';
 import { reasonFor, refusal, type ScopeLimits } from './scope.ts';
 import type { ScopeRequest } from './scope-walks.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
@@ -72,8 +72,8 @@ export class GraphHolder {
   }
 
   /** What papers are called; of a graph that is not held, from the store. */
-  async names(): Promise<readonly PaperNames[]> {
-    return (await this.isHeld()) ? (await this.#whole()).names() : readPaperNames(this.#store);
+  async names(): Promise<NamedPapers> {
+    return (await this.isHeld()) ? (await this.#whole()).names() : readNamedPapers(this.#store);
   }
 
   async #graphFor(need: Need, signal: AbortSignal | undefined): Promise<LoadedGraph> {
@@ -163,7 +163,7 @@ export class GraphHolder {
     const citationCount = (paper: number): number => citationOffsets[paper + 1]! - citationOffsets[paper]!;
     const papers = once(() => this.#knownPapers(version, graph, numberOf));
     const facts = once(async () => toFacts(graph, await papers()));
-    const names = async () => (await papers()).names;
+    const names = async () => ({ ...(await papers()).names, ids: graph.ids, citationCount });
     this.#loaded = { graph, version, numberOf, citationCount, facts, names, scope: null };
     return this.#loaded;
   }

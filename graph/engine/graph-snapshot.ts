@@ -17,7 +17,7 @@ export const graphSnapshot: SnapshotKind<CitationGraph> = {
 };
 
 /** Grows with each change of `KnownPapers`, so that a file of before is made anew. */
-const factsFormat = 3;
+const factsFormat = 4;
 /** A checksum of the rest, and the format. */
 const headBytes = 8;
 

@@ -11,7 +11,7 @@ import { fold } from '../model/folding.ts';
 import type { Author, PaperType, StoredPaper } from '../model/paper.ts';
 import { surname } from '../model/paper-label.ts';
 import type { GraphStore } from '../store/graph-store.ts';
-import { namesOf, type PaperNames } from './names/paper-names.ts';
+import { type PaperNames, PaperNamesCollector } from './names/paper-names.ts';
 
 const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset']);
 
@@ -28,8 +28,7 @@ export interface KnownPapers {
   readonly notes: ReadonlyMap<number, PaperNotes>;
   readonly isReadable: Uint8Array;
   readonly strength: StrengthArrays;
-  /** Of papers that have any. */
-  readonly names: readonly PaperNames[];
+  readonly names: PaperNames;
 }
 
 /** Of the whole graph. Papers that the arrays do not know yet are passed over: the next question loads both anew. */
@@ -76,6 +75,7 @@ export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
     surveys: known.surveys,
     authors: known.authors,
     notes: known.notes,
+    topics: known.names.topics,
     strength: new CitationStrength(graph, known.strength),
     isReadable: known.isReadable,
   };
@@ -93,7 +93,7 @@ class FactsCollector {
   readonly #adds = new Map<number, string>();
   readonly #explains = new Set<number>();
   readonly #surveys = new Set<number>();
-  readonly #names: PaperNames[] = [];
+  readonly #names = new PaperNamesCollector();
   readonly #isReadable: Uint8Array;
   readonly #strength: CitationStrength;
 
@@ -114,13 +114,12 @@ class FactsCollector {
       if (surveying.test(paper.title) || surveyVenue.test(paper.venue ?? '')) this.#surveys.add(number);
       this.#authors.add(number, paper.authors);
       if (paper.notes !== undefined) {
-        const { adds } = paper.notes;
-        this.#notes.set(number, paper.notes);
+        const { adds, topics: _, read: __, ...effort } = paper.notes;
+        if (Object.keys(effort).length > 0) this.#notes.set(number, effort);
         if (adds !== undefined) this.#adds.set(number, adds);
       }
       this.#isReadable[number] = isRead(paper) ? 1 : 0;
-      const names = namesOf(paper);
-      if (names !== null) this.#names.push(names);
+      this.#names.add(number, paper);
     }
   }
 
@@ -144,7 +143,7 @@ class FactsCollector {
       notes: this.#notes,
       isReadable: this.#isReadable,
       strength: this.#strength.arrays,
-      names: this.#names,
+      names: this.#names.finish(titles.paperCount),
     };
   }
 }

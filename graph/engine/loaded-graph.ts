@@ -3,7 +3,7 @@ import type { Scope } from '../answers/paper.ts';
 import type { CitationGraph } from '../lineage/citation-graph.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
 import type { PaperNumbers } from '../lineage/paper-numbers.ts';
-import type { PaperNames } from './names/paper-names.ts';
+import type { NamedPapers } from './names/paper-names.ts';
 
 export interface LoadedGraph {
   readonly graph: CitationGraph;
@@ -15,8 +15,8 @@ export interface LoadedGraph {
   readonly citationCount: (paper: number) => number;
   /** What is known of papers beside who cites whom: of all, or on a scope of `papers` alone. Loaded when first asked for. */
   readonly facts: (papers: readonly number[]) => Promise<PaperFacts>;
-  /** What papers are called, by id: of the whole graph. */
-  readonly names: () => Promise<readonly PaperNames[]>;
+  /** What papers are called: of the whole graph. */
+  readonly names: () => Promise<NamedPapers>;
   /** null: the whole graph. */
   readonly scope: LoadedScope | null;
 }

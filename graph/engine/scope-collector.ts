@@ -9,7 +9,7 @@ import type { NeighbourDirection } from '../model/citation.ts';
 import type { GraphStore, PaperOutline } from '../store/graph-store.ts';
 import { factsOf } from './load-facts.ts';
 import { type LoadedGraph, StaleGraphError } from './loaded-graph.ts';
-import { readPaperNames } from './names/paper-names.ts';
+import { readNamedPapers } from './names/paper-names.ts';
 import type { ScopeLimits } from './scope.ts';
 
 /** Citations asked of the store at once, as far as the papers' counts foretell; and papers. */
@@ -190,7 +190,7 @@ export class ScopeCollector {
       version,
       numberOf,
       citationCount: (number) => outlines[number]!.counts.citations,
-      names: () => readPaperNames(this.#store),
+      names: () => readNamedPapers(this.#store),
       facts: (papers) => factsOf(this.#store, graph, numberOf, papers),
     };
   }

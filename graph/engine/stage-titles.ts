@@ -1,6 +1,8 @@
 /** Names the stages of a plan by what their papers are about. */
+
 import type { CitationGraph } from '../lineage/citation-graph.ts';
 import { unknownYear } from '../lineage/citation-graph.ts';
+import { namesOfPaper } from '../lineage/name-index.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
 
 /** What a stage on a topic answers, by topic: the second question is for a second stage on the same. */
@@ -11,12 +13,12 @@ export type TopicQuestions = Readonly<Record<string, readonly string[]>>;
  * answer; once these are used up, what is newer. Else the topics that cover most of its papers. Without topics: the years.
  */
 export function stageTitles(
-  { notes }: Pick<PaperFacts, 'notes'>,
+  facts: Pick<PaperFacts, 'topics'>,
   stages: readonly (readonly number[])[],
   graph: CitationGraph,
   questions: TopicQuestions = {},
 ): string[] {
-  const topicsOf = (paper: number): readonly string[] => notes.get(paper)?.topics ?? [];
+  const topicsOf = (paper: number): readonly string[] => namesOfPaper(facts.topics, paper);
   const all = stages.flat();
   const common = topicsOf(all[0] ?? -1).find((topic) => all.every((paper) => topicsOf(paper).includes(topic)));
   const taken = new Set<string>();

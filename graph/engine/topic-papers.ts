@@ -1,6 +1,7 @@
 /** Which papers make a topic: those that carry its name, or else those that its words lead to. */
 import type { Subject } from '../answers/study.ts';
-import type { CitationGraph } from '../lineage/citation-graph.ts';
+import { carriedTopic } from '../lineage/carried-topic.ts';
+import { type CitationGraph, timesCited } from '../lineage/citation-graph.ts';
 import { completeList } from '../lineage/complete-list.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
 import { topicFromWords } from '../lineage/topic-from-words.ts';
@@ -19,20 +20,6 @@ const fromWords = 40;
 /** Weight from which a paper stands for words by itself: what builds on it builds on the topic. */
 const leastTypical = 0.3;
 
-/** The name under which papers carry the topic: "Quorum" finds "quorums". Undefined when none carries it. */
-export function carriedTopic({ notes }: PaperFacts, text: string): string | undefined {
-  const wanted = singular(fold(text));
-  for (const { topics = [] } of notes.values()) {
-    const found = topics.find((topic) => singular(fold(topic)) === wanted);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-function singular(folded: string): string {
-  return folded.replace(/s$/, '');
-}
-
 /** Topics of the last questions: what a name means is asked before each question about it. */
 const remembered = new WeakMap<PaperFacts, Map<string, ReadonlyMap<number, number>>>();
 const mostRemembered = 100;
@@ -44,14 +31,10 @@ export function topicPapers(
   text: string,
   most = fromWords,
 ): ReadonlyMap<number, number> {
-  const carried = carriedTopic(facts, text);
+  const citationCount = (paper: number) => timesCited(graph, paper);
+  const carried = carriedTopic({ topics: facts.topics, ids: graph.ids, citationCount }, text);
   if (carried === undefined) return papersOfWords(graph, facts, text, most);
-  const members = new Map<number, number>();
-  for (const [paper, { topics = [] }] of facts.notes) {
-    const place = topics.indexOf(carried);
-    if (place >= 0) members.set(paper, place === 0 ? 1 : furtherTopic);
-  }
-  return members;
+  return new Map(carried.papers.map((paper) => [paper, carried.isMainOf(paper) ? 1 : furtherTopic]));
 }
 
 /** The papers that stand for some words, the most typical first; none where the whole graph is not held. */

@@ -8,14 +8,15 @@ export interface CompressedRows {
   readonly targets: Uint32Array;
 }
 
-/** The same arcs from the other end. Rows of the result are ascending. */
-export function transpose(rows: CompressedRows): CompressedRows {
-  const { offsets, targets } = rows;
-  const count = offsets.length - 1;
+/**
+ * The same arcs from the other end. Rows of the result are ascending.
+ * @param count rows of the result
+ */
+export function transpose({ offsets, targets }: CompressedRows, count = offsets.length - 1): CompressedRows {
   const turned = countTargets(count, targets);
   const cursor = turned.slice(0, count);
   const sources = new Uint32Array(targets.length);
-  for (let u = 0; u < count; u++) {
+  for (let u = 0; u < offsets.length - 1; u++) {
     const end = offsets[u + 1]!;
     for (let e = offsets[u]!; e < end; e++) sources[cursor[targets[e]!]!++] = u;
   }
@@ -41,6 +42,20 @@ export function transposeRenumbered(rows: CompressedRows, numberOf: Uint32Array,
     for (let e = offsets[old]!; e < end; e++) sources[cursor[renumbered[e]!]!++] = u;
   }
   return { offsets: turned, targets: sources };
+}
+
+/** Row u is row `formerOf[u]` of `known`, or row u of `fresh` where that is -1. */
+export function joinedRows(known: CompressedRows, fresh: CompressedRows, formerOf: Int32Array): CompressedRows {
+  const offsets = new Uint32Array(formerOf.length + 1);
+  const targets = new Uint32Array(known.targets.length + fresh.targets.length);
+  let end = 0;
+  for (let u = 0; u < formerOf.length; u++) {
+    const rows = formerOf[u]! < 0 ? fresh : known;
+    const row = formerOf[u]! < 0 ? u : formerOf[u]!;
+    for (let e = rows.offsets[row]!; e < rows.offsets[row + 1]!; e++) targets[end++] = rows.targets[e]!;
+    offsets[u + 1] = end;
+  }
+  return { offsets, targets: targets.subarray(0, end) };
 }
 
 /** Sorted rows without loops and repeats, and how many of each there were. */

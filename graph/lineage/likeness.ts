@@ -1,12 +1,14 @@
 /** How much two papers are about the same thing: who cites both, what both cite, their topics and titles. */
+
 import type { CitationGraph } from './citation-graph.ts';
+import { namesOfPaper } from './name-index.ts';
 import { type PaperFacts, sharedAuthors } from './paper-facts.ts';
 import { similarity } from './similar-papers.ts';
 import type { TitleWords } from './title-words.ts';
 
 /** From 0 to about 2. */
 export function likeness(graph: CitationGraph, facts: PaperFacts, a: number, b: number): number {
-  const [topicsOfA, topicsOfB] = [a, b].map((paper) => facts.notes.get(paper)?.topics ?? []) as [string[], string[]];
+  const [topicsOfA, topicsOfB] = [a, b].map((paper) => namesOfPaper(facts.topics, paper)) as [string[], string[]];
   const shared = topicsOfA.filter((topic) => topicsOfB.includes(topic)).length;
   const topics = shared === 0 ? 0 : shared / Math.sqrt(topicsOfA.length * topicsOfB.length);
   return 2 * similarity(graph, a, b) + 0.5 * topics + 0.3 * titleLikeness(facts.titles, a, b);

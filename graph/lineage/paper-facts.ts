@@ -2,11 +2,12 @@
 import type { ReaderNotes } from '../model/paper.ts';
 import type { CitationStrength } from './citation-strength.ts';
 import type { CompressedRows } from './compressed-rows.ts';
+import type { NameIndex } from './name-index.ts';
 import { commonCount } from './similar-papers.ts';
 import type { TitleWords, WordIndex } from './title-words.ts';
 
 /** What a plan needs of a paper. */
-export type PaperNotes = Pick<ReaderNotes, 'topics' | 'level' | 'pages' | 'words'>;
+export type PaperNotes = Pick<ReaderNotes, 'level' | 'pages' | 'words'>;
 
 export interface PaperFacts {
   readonly titles: TitleWords;
@@ -19,6 +20,8 @@ export interface PaperFacts {
   /** The authors of each paper as ascending numbers. */
   readonly authors: CompressedRows;
   readonly notes: ReadonlyMap<number, PaperNotes>;
+  /** The main topic of a paper comes first. */
+  readonly topics: NameIndex;
   readonly strength: CitationStrength;
   /** 1: something that is read as a paper; web pages, software, data and papers known only from citations are not. */
   readonly isReadable: Uint8Array;

@@ -2,8 +2,10 @@
  * Which papers a reader should read for a paper or topic: few, the nearest always among them, none told twice, and an easier
  * one in place of a hard one on the same thing.
  */
+
 import { type CitationGraph, timesCited } from './citation-graph.ts';
 import { isRetelling } from './likeness.ts';
+import { namesOfPaper } from './name-index.ts';
 import { type PaperFacts, sharedAuthors } from './paper-facts.ts';
 import { leanOn, leanStrength, readingNeed } from './reading-need.ts';
 import { rowOf, walkRows } from './walk-rows.ts';
@@ -68,7 +70,7 @@ export function beforePaper(
     ...nearest.map((paper) => ({ paper, worth: best + (need.get(paper) ?? 0) })),
     ...rest.filter(({ worth }, at) => isGenerous || at + nearest.length < fewest || worth >= leastWorth),
   ];
-  return withoutRepeats(facts, ranked, easier, new Set([goal, ...known])).slice(0, limit);
+  return withoutRepeats(facts, ranked, easier, new Set([goal, ...known]), limit);
 }
 
 /** What the papers of a topic lean on and the topic itself does not have. */
@@ -90,7 +92,7 @@ export function beforeTopic(
     .sort((a, b) => b.worth - a.worth || a.paper - b.paper);
   const best = ranked[0]?.worth ?? 0;
   const strong = ranked.filter(({ worth }, at) => at < fewest || worth >= strongPart * best);
-  return withoutRepeats(facts, strong, standIns(graph, facts, need), known).slice(0, limit);
+  return withoutRepeats(facts, strong, standIns(graph, facts, need), known, limit);
 }
 
 /** What to read of a topic, given by papers with weights up to 1. */
@@ -116,7 +118,7 @@ export function ofTopic(
   if (first !== undefined) {
     ranked.splice(1, 0, ...added.flatMap((paper) => (paper === undefined ? [] : { paper, worth: first.worth })));
   }
-  return withoutRepeats(facts, ranked, standIns(graph, facts, members), known).slice(0, limit);
+  return withoutRepeats(facts, ranked, standIns(graph, facts, members), known, limit);
 }
 
 /**
@@ -141,13 +143,14 @@ function foundationOf(
   candidates: readonly StudyPaper[],
 ): number | undefined {
   const own = [...members].flatMap(([paper, weight]) => (weight === 1 ? [paper] : []));
-  const rows = walkRows(graph, 'citations', 'lineage');
+  const rows = walkRows(graph, 'references', 'lineage');
+  const citers = new Map<number, number>();
+  for (const paper of own) {
+    for (const cited of rowOf(rows, paper)) if (members.has(cited)) citers.set(cited, (citers.get(cited) ?? 0) + 1);
+  }
   const counted = candidates
     .filter(({ paper }) => members.get(paper)! < 1)
-    .map(({ paper }) => {
-      const citers = new Set(rowOf(rows, paper));
-      return { paper, cited: own.filter((one) => citers.has(one)).length };
-    })
+    .map(({ paper }) => ({ paper, cited: citers.get(paper) ?? 0 }))
     .sort((a, b) => b.cited - a.cited || a.paper - b.paper);
   const [most] = counted;
   return most !== undefined && most.cited >= foundationShare * own.length ? most.paper : undefined;
@@ -199,11 +202,11 @@ export function standIns(
   const citations = walkRows(graph, 'citations', 'lineage');
   const easier = new Map<number, number>();
   for (const hard of candidates.keys()) {
-    const notes = facts.notes.get(hard);
-    if (notes?.level !== 3) continue;
+    if (facts.notes.get(hard)?.level !== 3) continue;
     for (const easy of rowOf(citations, hard)) {
       const other = facts.notes.get(easy);
-      if (other?.level === undefined || other.level === 3 || other.topics?.[0] !== notes.topics?.[0]) continue;
+      if (other?.level === undefined || other.level === 3) continue;
+      if (namesOfPaper(facts.topics, easy)[0] !== namesOfPaper(facts.topics, hard)[0]) continue;
       if (sharedAuthors(facts.authors, hard, easy) < 0.5 || !isWorthReading(facts, easy)) continue;
       const isSame = facts.strength.kind(easy, hard) === 'builds-on' && facts.explains.has(easy);
       if (isSame && !easier.has(hard)) easier.set(hard, easy);
@@ -217,10 +220,12 @@ function withoutRepeats(
   ranked: readonly StudyPaper[],
   easier: ReadonlyMap<number, number>,
   others: ReadonlySet<number>,
+  limit: number,
 ): StudyPaper[] {
   const chosen: StudyPaper[] = [];
   const taken = new Set(others);
   for (const { paper: asked, worth } of ranked) {
+    if (chosen.length >= limit) break;
     const paper = easier.get(asked) ?? asked;
     if (taken.has(paper) || taken.has(asked)) continue;
     if (chosen.some((one) => isRetelling(facts, one.paper, paper))) continue;

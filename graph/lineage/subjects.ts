@@ -5,9 +5,11 @@
  * words and topics. Communities of that likeness agree with the sections of surveys better than communities of citations, and
  * there are as few of them as sections.
  */
+
 import type { CitationGraph } from './citation-graph.ts';
 import { type Clustering, leidenOnNetwork } from './leiden.ts';
 import type { ClusterNetwork } from './leiden-network.ts';
+import { namesOfPaper } from './name-index.ts';
 import type { PaperFacts } from './paper-facts.ts';
 import { alikePairs, type Likenesses, PaperVectors } from './paper-vectors.ts';
 
@@ -27,7 +29,7 @@ const smallestPart = 0.03;
 /** The subject of each of `papers`, by its place; numbered by size, largest first. */
 export function subjectsAmong(
   graph: CitationGraph,
-  facts: Pick<PaperFacts, 'titles' | 'notes'>,
+  facts: Pick<PaperFacts, 'titles' | 'topics'>,
   papers: readonly number[],
   options: SubjectOptions = {},
 ): Clustering {
@@ -37,7 +39,7 @@ export function subjectsAmong(
 /** How much the papers are alike: made once for several divisions. */
 export function likenessesAmong(
   graph: CitationGraph,
-  facts: Pick<PaperFacts, 'titles' | 'notes'>,
+  facts: Pick<PaperFacts, 'titles' | 'topics'>,
   papers: readonly number[],
 ): Likenesses {
   return alikePairs(vectorsOf(graph, facts, papers));
@@ -55,7 +57,7 @@ export function divide(pairs: Likenesses, { resolution = 1, seed = 1 }: SubjectO
 
 function vectorsOf(
   graph: CitationGraph,
-  { titles, notes }: Pick<PaperFacts, 'titles' | 'notes'>,
+  { titles, topics }: Pick<PaperFacts, 'titles' | 'topics'>,
   papers: readonly number[],
 ): PaperVectors {
   const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
@@ -95,12 +97,12 @@ function vectorsOf(
       for (const other of citersOf(papers[at]!)) tellWords(other, 0.2, tell);
     },
   });
-  const topics = [...new Set(papers.flatMap((paper) => notes.get(paper)?.topics ?? []))];
-  const numberOf = new Map(topics.map((topic, number) => [topic, number]));
+  const carried = papers.map((paper) => namesOfPaper(topics, paper));
+  const numberOf = new Map([...new Set(carried.flat())].map((topic, number) => [topic, number]));
   vectors.add(shares.topics, {
-    features: topics.length,
+    features: numberOf.size,
     of: (at, tell) => {
-      for (const topic of notes.get(papers[at]!)?.topics ?? []) tell(numberOf.get(topic)!, 1);
+      for (const topic of carried[at]!) tell(numberOf.get(topic)!, 1);
     },
   });
   return vectors;

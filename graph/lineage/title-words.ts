@@ -58,7 +58,7 @@ export function joinedTitleWords(
 /** Finds papers by the words of their titles, and of further texts by paper number. The words of titles keep their numbers. */
 export function wordIndex(titles: TitleWords, texts: ReadonlyMap<number, string> = new Map()): WordIndex {
   const words = texts.size === 0 ? titles : withMoreWords(titles, texts);
-  return { ...words, papersOf: byWord(words.ofPaper, words.numberOf.size) };
+  return { ...words, papersOf: transpose(words.ofPaper, words.numberOf.size) };
 }
 
 function withMoreWords(titles: TitleWords, texts: ReadonlyMap<number, string>): TitleWords {
@@ -101,15 +101,6 @@ function collected(
   for (let e = 0; e < ofPaper.targets.length; e++) having[ofPaper.targets[e]!]!++;
   const rarities = Float64Array.from(having, (count) => Math.log(1 + (titled - count + 0.5) / (count + 0.5)));
   return { paperCount, ofPaper, numberOf, rarities, titled };
-}
-
-/** `transpose` expects as many rows on both sides; there may be more words than papers. */
-function byWord({ offsets, targets }: CompressedRows, words: number): CompressedRows {
-  const rows = Math.max(offsets.length - 1, words);
-  const padded = new Uint32Array(rows + 1).fill(targets.length);
-  padded.set(offsets);
-  const turned = transpose({ offsets: padded, targets });
-  return { offsets: turned.offsets.subarray(0, words + 1), targets: turned.targets };
 }
 
 /** The numbers of the words of a text that some title has, each once. */

@@ -34,10 +34,14 @@ export function isMisspelt(word: string, right: string): boolean {
  * one, two in words of eight letters and more, none in words of up to three. Both folded.
  */
 export function typingErrors(word: string, right: string): number | null {
-  const allowed = right.length < 4 ? 0 : right.length < 8 ? 1 : 2;
+  const allowed = allowedErrors(right.length);
   if (word === right) return 0;
   const errors = Math.abs(word.length - right.length) > allowed ? allowed + 1 : distance(word, right);
   return errors <= allowed ? errors : null;
+}
+
+export function allowedErrors(letters: number): number {
+  return letters < 4 ? 0 : letters < 8 ? 1 : 2;
 }
 
 /** Optimal string alignment: Levenshtein's distance in which swapping two neighbours costs one. */

@@ -21,7 +21,7 @@ const usage = `usage: npm run bench:scale -- [--size field|world] [--only WORDS]
 const compiled = fileURLToPath(new URL('.', import.meta.url));
 const cache = fileURLToPath(new URL('../../../scale/', import.meta.url));
 /** Part of the names of the folders: raise it when what is written changes. */
-const layout = 2;
+const layout = 3;
 
 function main(): number {
   let options: { readonly size?: string; readonly only?: string; readonly json?: boolean };

@@ -2,10 +2,12 @@
  * Tiny named citation graphs and arbitraries of random ones. A graph is written as `[citing, cited]` pairs over papers
  * with a year or date each, so that a test reads like the drawing beside it.
  */
+
 import fc from 'fast-check';
 import { type BuildOptions, type BuiltGraph, buildGraph } from '../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../graph/lineage/citation-graph.ts';
 import type { PaperRow } from '../../graph/lineage/collect-topology.ts';
+import { NameCollector, type NameIndex } from '../../graph/lineage/name-index.ts';
 import { stronglyConnected } from '../../graph/lineage/strongly-connected.ts';
 import { walkRows } from '../../graph/lineage/walk-rows.ts';
 
@@ -171,4 +173,11 @@ export function condense(graph: CitationGraph): CitationGraph {
     references: [...cited],
   }));
   return buildGraph(rows).graph;
+}
+
+/** @param names by paper number; papers beyond them have none */
+export function nameIndexOf(names: readonly (readonly string[])[], paperCount = names.length): NameIndex {
+  const collector = new NameCollector();
+  for (const [paper, own] of names.entries()) collector.add(paper, own);
+  return collector.finish(paperCount);
 }

@@ -38,7 +38,8 @@ export class GraphNames implements Names {
   }
 
   async named(text: string): Promise<readonly Meaning[]> {
-    const meanings = await Promise.all(this.#things.called(text).map((thing) => this.#toMeaning(thing)));
+    const things = this.#things.called(text);
+    const meanings = await Promise.all(things.map((thing) => this.#toMeaning(thing, things)));
     // Systems may come from papers that the graph lacks.
     return sorted(meanings.filter(({ subject }) => subject.papers.length > 0));
   }
@@ -76,11 +77,17 @@ export class GraphNames implements Names {
     return subjects.filter(({ text: name, papers: [id] }) => name !== id);
   }
 
-  async #toMeaning({ kind, name, papers, weight, system }: NamedThing): Promise<Meaning> {
+  /** @param namesakes all things of its name */
+  async #toMeaning(thing: NamedThing, namesakes: readonly NamedThing[]): Promise<Meaning> {
+    const { kind, name, papers, weight, system, total = 0 } = thing;
+    const isShared = namesakes.some((other) => other.kind !== kind && other.weight >= weight);
+    const text = isShared ? `${name} (${kind})` : name;
+    if (kind === 'topic') {
+      const subject = { text, kind, papers, ...(total > papers.length ? { total } : {}) };
+      return { subject, isExact: true, weight, year: null };
+    }
     const known = [...(await this.#store.papers(papers)).values()];
     if (kind === 'paper') return this.#paperMeaning(known[0]!, weight);
-    const isShared = this.#things.called(name).some((other) => other.kind !== kind && other.weight >= weight);
-    const text = isShared ? `${name} (${kind})` : name;
     const year = kind === 'system' ? (known[0]?.year ?? null) : null;
     const subject = { text, kind, papers: mostCitedFirst(known), ...(system === undefined ? {} : { system }) };
     return { subject, isExact: true, weight, year };
@@ -181,13 +188,12 @@ export class GraphNames implements Names {
   /** Names that the text is with a typing error or two. A word that the graph knows is none. */
   async #misspelt(words: readonly string[]): Promise<readonly Meaning[]> {
     const near: { readonly name: string; readonly errors: number }[] = [];
-    for (const name of this.#things.namesOf(words.length)) {
+    const areKnown = await Promise.all(words.map((word) => this.#isWord(word)));
+    if (!areKnown.includes(false)) return [];
+    for (const name of this.#things.near(words)) {
       const errors = errorsIn(words, name);
-      if (errors === null) continue;
-      const changed = words.filter((_, at) => errors[at]! > 0);
-      const known = await Promise.all(changed.map((word) => this.#isWord(word)));
-      if (!known.includes(true))
-        near.push({ name: name.join(' '), errors: errors.reduce((sum, each) => sum + each, 0) });
+      if (errors === null || errors.some((count, at) => count > 0 && areKnown[at])) continue;
+      near.push({ name: name.join(' '), errors: errors.reduce((sum, each) => sum + each, 0) });
     }
     const fewest = Math.min(...near.map(({ errors }) => errors));
     const meant = await Promise.all(near.filter(({ errors }) => errors === fewest).map(({ name }) => this.named(name)));

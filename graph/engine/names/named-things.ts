@@ -1,12 +1,16 @@
 /**
- * The names that people gave to things of the graph: short names of papers, topics, sections of reading lists. Made in one
- * pass over the papers and kept until the graph changes; titles and authors are searched for in the store instead.
+ * The names that people gave to things of the graph: short names of papers, topics, systems, sections of reading lists.
+ * Titles and authors are searched for in the store instead.
  */
+
 import type { SubjectKind } from '../../answers/question.ts';
+import { carriedTopic } from '../../lineage/carried-topic.ts';
+import { findName, isFirstName, nameKey, namesNear, papersOfName, writtenName } from '../../lineage/name-index.ts';
 import { fold } from '../../model/folding.ts';
 import type { System } from '../../model/system.ts';
+import { allowedErrors } from '../../questions/spelling.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { type PaperNames, readPaperNames } from './paper-names.ts';
+import type { NamedPapers } from './paper-names.ts';
 
 export interface NamedThing {
   readonly kind: SubjectKind;
@@ -17,6 +21,8 @@ export interface NamedThing {
   readonly weight: number;
   /** Id of a system that no paper describes: `papers` are those it comes from. */
   readonly system?: string;
+  /** All papers of a topic; `papers` are the most cited of them, in order. */
+  readonly total?: number;
 }
 
 /** Equal weights leave the choice to the reader. "CRDTs" is the topic, for every question, rather than one of its papers. */
@@ -29,37 +35,29 @@ export const nameWeights = {
   otherName: 3,
   author: 3,
   titleBeginning: 2.5,
+  /** A topic that is no paper's main one: OpenAlex has "Paxos" as a keyword, and the paper is meant all the same. */
+  keyword: 2.75,
   section: 2,
   someWords: 1,
   words: 0.5,
   stub: 1,
 } as const;
 
-export class NamedThings {
-  readonly #things = new Map<string, NamedThing[]>();
-  readonly #names = new Set<string>();
-  /** Names as words, by how many. */
-  #byLength: Map<number, (readonly string[])[]> | undefined;
+/** Papers that one name may mean: thousands of titles begin with "Editorial:". */
+const mostOfName = 12;
 
-  /** @param names of papers, by id; read from the store when not given */
-  static async of(
-    store: GraphStore,
-    systems: readonly System[] = [],
-    names?: readonly PaperNames[],
-  ): Promise<NamedThings> {
-    const all = new NamedThings();
-    const topics = new Map<string, string[]>();
-    for (const { id, shortNames, beginning, topics: own } of names ?? (await readPaperNames(store))) {
-      shortNames.forEach((name, place) => {
-        const weight = place === 0 ? nameWeights.shortName : nameWeights.otherName;
-        all.#add({ kind: 'paper', name, papers: [id], weight });
-      });
-      for (const topic of own) append(topics, topic, id);
-      if (beginning !== null) {
-        all.#add({ kind: 'paper', name: beginning, papers: [id], weight: nameWeights.titleBeginning });
-      }
-    }
-    for (const [name, papers] of topics) all.#add({ kind: 'topic', name, papers, weight: nameWeights.topic });
+export class NamedThings {
+  readonly #papers: NamedPapers;
+  /** Systems and sections, by the key of their name. */
+  readonly #others = new Map<string, NamedThing[]>();
+  readonly #otherNames = new Set<string>();
+
+  private constructor(papers: NamedPapers) {
+    this.#papers = papers;
+  }
+
+  static async of(store: GraphStore, systems: readonly System[], named: NamedPapers): Promise<NamedThings> {
+    const all = new NamedThings(named);
     const byId = new Map(systems.map((system) => [system.id, system]));
     for (const system of systems) {
       const papers = papersBehind(system, byId);
@@ -71,22 +69,16 @@ export class NamedThings {
     return all;
   }
 
-  /** A thing that has one name twice keeps the weightier. */
   #add(thing: NamedThing): void {
-    const key = keyOf(thing.name);
+    const key = nameKey(thing.name);
     if (key === '') return;
-    const same = this.#things.get(key) ?? [];
-    const isKnown = same.some(
-      ({ kind, papers }) => kind === thing.kind && kind === 'paper' && papers[0] === thing.papers[0],
-    );
-    if (isKnown) return;
-    this.#things.set(key, [...same, thing]);
-    this.#names.add(fold(thing.name));
+    this.#others.set(key, [...(this.#others.get(key) ?? []), thing]);
+    this.#otherNames.add(fold(thing.name));
   }
 
   /** A system is no other meaning than the paper that describes it and has its name. */
   #addSystem(name: string, { id, name: usual, paper }: System, papers: readonly string[]): void {
-    const isPaper = this.called(name).some((other) => other.kind === 'paper' && other.papers[0] === paper);
+    const isPaper = this.#papersCalled(name).some((other) => other.papers[0] === paper);
     if (papers.length === 0 || isPaper) return;
     const more = paper === undefined ? { system: id } : {};
     const weight = name === usual ? nameWeights.system : nameWeights.otherName;
@@ -95,21 +87,50 @@ export class NamedThings {
 
   /** Things of exactly this name, in singular or plural. */
   called(name: string): readonly NamedThing[] {
-    return this.#things.get(keyOf(name)) ?? [];
+    return [...this.#papersCalled(name), ...this.#topicCalled(name), ...(this.#others.get(nameKey(name)) ?? [])];
   }
 
-  /** All names of so many words, folded. */
-  namesOf(length: number): readonly (readonly string[])[] {
-    if (this.#byLength === undefined) {
-      this.#byLength = new Map();
-      for (const name of this.#names) {
-        const words = name.split(' ');
-        const alike = this.#byLength.get(words.length);
-        if (alike === undefined) this.#byLength.set(words.length, [words]);
-        else alike.push(words);
+  /** The likeliest first. A paper that has the name twice counts with the higher weight. */
+  #papersCalled(text: string): NamedThing[] {
+    const { shortNames, beginnings, ids, citationCount } = this.#papers;
+    const found = new Map<number, Pick<NamedThing, 'name' | 'weight'>>();
+    for (const [index, first, further] of [
+      [shortNames, nameWeights.shortName, nameWeights.otherName],
+      [beginnings, nameWeights.titleBeginning, nameWeights.titleBeginning],
+    ] as const) {
+      for (const number of findName(index, text)) {
+        const name = writtenName(index, number);
+        for (const paper of papersOfName(index, number)) {
+          const weight = isFirstName(index, paper, number) ? first : further;
+          if (weight > (found.get(paper)?.weight ?? 0)) found.set(paper, { name, weight });
+        }
       }
     }
-    return this.#byLength.get(length) ?? [];
+    return [...found]
+      .sort(
+        ([a, one], [b, other]) =>
+          other.weight - one.weight || citationCount(b) - citationCount(a) || (ids[a]! < ids[b]! ? -1 : 1),
+      )
+      .slice(0, mostOfName)
+      .map(([paper, named]) => ({ kind: 'paper', ...named, papers: [ids[paper]!] }));
+  }
+
+  #topicCalled(text: string): NamedThing[] {
+    const topic = carriedTopic(this.#papers, text);
+    if (topic === undefined) return [];
+    const { name, total, papers, isMainOf } = topic;
+    const weight = papers.some(isMainOf) ? nameWeights.topic : nameWeights.keyword;
+    return [{ kind: 'topic', name, total, weight, papers: papers.map((paper) => this.#papers.ids[paper]!) }];
+  }
+
+  /** Candidates for what some misspelt words mean: names of as many words, folded. */
+  near(words: readonly string[]): readonly (readonly string[])[] {
+    const { shortNames, beginnings, topics } = this.#papers;
+    // The right word may be two letters longer.
+    const errors = allowedErrors(words[0]!.length + 2);
+    const ofPapers = [shortNames, beginnings, topics].flatMap((index) => namesNear(index, words.join(' '), errors));
+    const names = [...new Set([...ofPapers, ...this.#otherNames])].map((name) => name.split(' '));
+    return names.filter(({ length }) => length === words.length);
   }
 }
 
@@ -131,11 +152,6 @@ function papersBehind(system: System, byId: ReadonlyMap<string, System>): readon
   };
   look(system);
   return [...papers];
-}
-
-/** "Vector clocks" and "vector clock" are one name; "GFS" has no singular. */
-function keyOf(name: string): string {
-  return fold(name).replace(/(?<=\w{3}[^s])s$/, '');
 }
 
 /** Papers of each innermost heading, over all lists. */

@@ -1,29 +1,60 @@
-/** The names of one paper that people may use for it: short names, the beginning of its title, its topics. */
+/** The names that people may use for papers: short names, the beginnings of titles, topics. */
+import { growingUint32 } from '../../lineage/growing-arrays.ts';
+import { NameCollector, type NameIndex } from '../../lineage/name-index.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 
 export interface PaperNames {
-  readonly id: string;
-  readonly shortNames: readonly string[];
-  /** What stands before the colon of its title. */
-  readonly beginning: string | null;
-  readonly topics: readonly string[];
+  readonly shortNames: NameIndex;
+  /** What stands before the colon of a title. */
+  readonly beginnings: NameIndex;
+  readonly topics: NameIndex;
+}
+
+/** The names of all papers, with what their numbers mean. */
+export interface NamedPapers extends PaperNames {
+  readonly ids: readonly string[];
+  readonly citationCount: (paper: number) => number;
 }
 
 const longestBeginning = 30;
 
-/** null: it has none. */
-export function namesOf({ id, title, shortNames, status, notes }: StoredPaper): PaperNames | null {
-  const [first = '', rest] = title.split(/:\s/, 2);
-  const beginning = status === 'full' && rest !== undefined && first.length <= longestBeginning ? first : null;
-  const topics = notes?.topics ?? [];
-  const hasNone = shortNames.length === 0 && beginning === null && topics.length === 0;
-  return hasNone ? null : { id, shortNames, beginning, topics };
+export class PaperNamesCollector {
+  readonly #shortNames = new NameCollector();
+  readonly #beginnings = new NameCollector();
+  readonly #topics = new NameCollector();
+
+  add(paper: number, { title, shortNames, status, notes }: StoredPaper): void {
+    const colon = title.search(/:\s/);
+    if (status === 'full' && colon > 0 && colon <= longestBeginning)
+      this.#beginnings.add(paper, [title.slice(0, colon)]);
+    this.#shortNames.add(paper, shortNames);
+    this.#topics.add(paper, notes?.topics ?? []);
+  }
+
+  finish(paperCount: number): PaperNames {
+    return {
+      shortNames: this.#shortNames.finish(paperCount),
+      beginnings: this.#beginnings.finish(paperCount),
+      topics: this.#topics.finish(paperCount),
+    };
+  }
 }
 
-/** Of all papers, from the store. */
-export async function readPaperNames(store: GraphStore): Promise<PaperNames[]> {
-  const all: PaperNames[] = [];
-  for await (const batch of store.allPapers()) all.push(...batch.flatMap((paper) => namesOf(paper) ?? []));
-  return all;
+/** Reads them from the store, for a graph that is not held in memory. */
+export async function readNamedPapers(store: GraphStore): Promise<NamedPapers> {
+  const collector = new PaperNamesCollector();
+  const ids: string[] = [];
+  const citations = growingUint32();
+  for await (const batch of store.allPapers()) {
+    const outlines = await store.outlines(batch.map(({ id }) => id));
+    const timesCited = new Map(outlines.map(({ id, counts }) => [id, counts.citations]));
+    for (const paper of batch) {
+      collector.add(ids.length, paper);
+      ids.push(paper.id);
+      citations.push(timesCited.get(paper.id) ?? 0);
+    }
+  }
+  const counts = citations.toArray();
+  return { ...collector.finish(ids.length), ids, citationCount: (paper) => counts[paper]! };
 }

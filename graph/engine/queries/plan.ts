@@ -2,8 +2,10 @@
  * What to read to understand a paper or topic: few papers, each with its reason, in stages and weeks. Toward older papers for a
  * paper, within itself for a topic. The goal stands in its own plan.
  */
+
 import type { Plan, Subject } from '../../answers/study.ts';
 import type { CitationGraph } from '../../lineage/citation-graph.ts';
+import { findName } from '../../lineage/name-index.ts';
 import type { PaperFacts } from '../../lineage/paper-facts.ts';
 import { planTree } from '../../lineage/plan-tree.ts';
 import { beforePaper, ofTopic, type StudyOptions, type StudyPaper } from '../../lineage/study-choice.ts';
@@ -20,7 +22,7 @@ import { type LoadedGraph, scopeIfAny } from '../loaded-graph.ts';
 import { NumberedPapers } from '../numbered-papers.ts';
 import { PlanOrigins } from '../plan-origins.ts';
 import { stageTitles, type TopicQuestions } from '../stage-titles.ts';
-import { carriedTopic, subjectPapers } from '../topic-papers.ts';
+import { subjectPapers } from '../topic-papers.ts';
 import { StudyReasons } from '../why-study.ts';
 import { companionsOf } from './paper.ts';
 
@@ -142,7 +144,7 @@ function chooseWith(
 
 /** Topics that papers carry are surer than those that follow from words. */
 function isCarried(facts: PaperFacts, { kind, text }: Subject): boolean {
-  return kind !== 'topic' || carriedTopic(facts, text) !== undefined;
+  return kind !== 'topic' || findName(facts.topics, text).length > 0;
 }
 
 function timeOf({ weeks, hours }: PlanQuery): StudyTime {

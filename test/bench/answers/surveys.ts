@@ -1,7 +1,9 @@
 /** Surveys of computer science: which papers belong to their topic, and how their authors divide them. */
+
 import { buildGraph } from '../../../graph/lineage/build-graph.ts';
 import { adjustedRandIndex } from '../../../graph/lineage/cluster-stability.ts';
 import { completeList } from '../../../graph/lineage/complete-list.ts';
+import { NameCollector } from '../../../graph/lineage/name-index.ts';
 import { subjectsAmong } from '../../../graph/lineage/subjects.ts';
 import { titleWords } from '../../../graph/lineage/title-words.ts';
 import { topicFromWords } from '../../../graph/lineage/topic-from-words.ts';
@@ -138,7 +140,11 @@ function sectionsOf({ references }: Survey): Map<number, string> {
 function divided(survey: Survey, around?: TitledGraph): ArrayLike<number> {
   const places = around && survey.references.map(({ id }) => around.numberOf.get(id));
   if (places === undefined || places.includes(undefined)) return dividedAlone(survey);
-  return subjectsAmong(around!.graph, { titles: around!.words, notes: new Map() }, places as number[]).clusterOf;
+  return subjectsAmong(
+    around!.graph,
+    { titles: around!.words, topics: new NameCollector().finish(around!.graph.paperCount) },
+    places as number[],
+  ).clusterOf;
 }
 
 function dividedAlone({ references, citations }: Survey): number[] {
@@ -150,7 +156,11 @@ function dividedAlone({ references, citations }: Survey): number[] {
   }));
   const { graph } = buildGraph(rows, { timePolicy: 'off' });
   const titles = titleWords(graph.ids.map((id) => references[Number(id)]!.title));
-  const { clusterOf: subjects } = subjectsAmong(graph, { titles, notes: new Map() }, [...graph.ids.keys()]);
+  const { clusterOf: subjects } = subjectsAmong(
+    graph,
+    { titles, topics: new NameCollector().finish(graph.paperCount) },
+    [...graph.ids.keys()],
+  );
   const ofPlace = new Array<number>(references.length);
   graph.ids.forEach((id, number) => {
     ofPlace[Number(id)] = subjects[number]!;

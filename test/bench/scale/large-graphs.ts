@@ -1,11 +1,12 @@
 /**
  * The graphs of `bench:scale`, each as a stream of papers: the real one around the surveys where a corpus has it, else one of the
- * copying model. What the files do not say (authors, most titles, what readers noted) is made from a seed.
+ * copying model. What the files do not say (authors, most titles, topics, what readers noted) is made from a seed.
  */
 import { join } from 'node:path';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { readPapers } from '../answers/benchmark-graph.ts';
 import { copyingModel, randomNumbers } from '../data/copying-model.ts';
+import { madeTitle, madeTopics, person, words } from '../data/made-words.ts';
 
 export const sizes = {
   field: { papers: 360_000, kept: 1 / 3, goal: { cpuMs: 50, memoryMb: 250 } },
@@ -64,7 +65,7 @@ function* described(outlines: Iterable<Outline>): Generator<PaperWithReferences>
     const isNoted = random() < notedPart;
     const paper: StoredPaper = {
       id,
-      title: title ?? capitalized(words(random, 5 + Math.floor(6 * random()))),
+      title: title ?? madeTitle(random),
       shortNames: [],
       year,
       publishedOn: null,
@@ -77,7 +78,7 @@ function* described(outlines: Iterable<Outline>): Generator<PaperWithReferences>
       status: title !== null || references.length > 0 ? 'full' : 'stub',
       referencesStatus: references.length > 0 ? 'known' : 'unknown',
       reportedReferenceCount: null,
-      ...(isNoted ? { notes: { adds: words(random, 12), topics: [words(random, 2)], level: 2 } } : {}),
+      notes: { topics: madeTopics(random), ...(isNoted ? { adds: words(random, 12), level: 2 } : {}) },
     };
     yield { paper, references };
   }
@@ -85,25 +86,3 @@ function* described(outlines: Iterable<Outline>): Generator<PaperWithReferences>
 
 /** Papers of which somebody wrote what they added. */
 const notedPart = 0.002;
-const syllables = Array.from('bdfgklmnprtvz').flatMap((consonant) => Array.from('aeiou', (vowel) => consonant + vowel));
-const vocabulary = 60_000;
-const people = 100_000;
-
-/** A few words are frequent, most are rare, as in titles. */
-function words(random: () => number, count: number): string {
-  return Array.from({ length: count }, () => word(Math.floor(vocabulary * random() ** 3))).join(' ');
-}
-
-function word(number: number): string {
-  const count = syllables.length;
-  return [number, number / count, number / count ** 2].map((rest) => syllables[Math.floor(rest) % count]).join('');
-}
-
-function person(random: () => number): string {
-  // An ending that no word of a title has: else half the titles would name somebody.
-  return `${capitalized(word(Math.floor(100 * random())))} ${capitalized(word(Math.floor(people * random())))}sen`;
-}
-
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}

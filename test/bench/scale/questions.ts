@@ -1,5 +1,6 @@
 /** Every kind of question that the routes offer, with the subjects of one graph put in. */
 import type { Subject } from '../../../graph/answers/study.ts';
+import { ask } from '../../../graph/engine/ask.ts';
 import type { Engine } from '../../../graph/engine/engine.ts';
 
 /** What is asked about: papers most cited first, then others; topics as a reader types them. */
@@ -48,6 +49,9 @@ export const aboutTopics: Readonly<Record<string, Ask>> = {
   'meanings of a name': (engine, { topics }, at) => engine.subjects(nth(topics, at)).catch(() => null),
   'a question in words': (engine, { topics }, at) =>
     engine.understand(`what builds on ${nth(topics, at)} since 2010?`, { thisYear: 2026 }),
+  'a misspelt name': (engine, { topics }, at) => engine.subjects(`${nth(topics, at)}q`).catch(() => null),
+  'descendants of a topic, in words': (engine, { topics }, at) =>
+    ask(engine, `what builds on "${nth(topics, at)}"`, { thisYear: 2026 }),
   'prerequisites of a topic': (engine, { topics }, at) => engine.prerequisites({ of: topic(nth(topics, at)) }),
   'plan of a topic': (engine, { topics }, at) => engine.plan({ of: topic(nth(topics, at)) }),
   'similar to a topic': (engine, { topics }, at) => engine.similar({ of: topic(nth(topics, at)) }),

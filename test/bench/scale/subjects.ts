@@ -1,11 +1,14 @@
 /** Chooses what is asked about: the extremes first, where a question that looks at too much shows, then others by chance. */
 import { distinctWords } from '../../../graph/lineage/title-words.ts';
 import { randomNumbers } from '../data/copying-model.ts';
+import { topicName } from '../data/made-words.ts';
 import type { PaperWithReferences } from './large-graphs.ts';
 import type { Subjects } from './questions.ts';
 
 const extremes = 6;
 const drawn = 28;
+/** Topics that papers carry, from the largest to small ones. */
+const carried = [0, 300, 1, 20, 310, 1000];
 /** Titles that begin so, before two words are a topic. */
 const fewestTitles = 3;
 
@@ -36,7 +39,7 @@ export class SubjectChooser {
     const largest = mostOf(topics, ([, titles]) => titles);
     return {
       papers: [...new Set(papers)].map(idOf),
-      topics: [...new Set([...largest, ...drawnFrom(topics)].map(([text]) => text))],
+      topics: [...new Set([...largest, ...drawnFrom(topics)].map(([text]) => text)), ...carried.map(topicName)],
     };
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { stageTitles } from '../../../../graph/engine/stage-titles.ts';
-import { draw } from '../../../support/graphs.ts';
+import { draw, nameIndexOf } from '../../../support/graphs.ts';
 
 const questions = { consensus: ['How do machines agree?'], storage: ['Where do data lie?'] };
 
@@ -10,7 +10,7 @@ function titlesOf(...stages: readonly (readonly (readonly string[])[])[]): strin
   const { graph } = draw({ papers, citations: [] });
   let next = 0;
   const numbered = stages.map((stage) => stage.map(() => next++));
-  return stageTitles({ notes: new Map(topics.map((own, at) => [at, { topics: own }])) }, numbered, graph, questions);
+  return stageTitles({ topics: nameIndexOf(topics) }, numbered, graph, questions);
 }
 
 describe('the title of a stage', () => {

@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { CitationStrength } from '../../../../graph/lineage/citation-strength.ts';
-import type { PaperFacts, PaperNotes } from '../../../../graph/lineage/paper-facts.ts';
+import type { PaperFacts } from '../../../../graph/lineage/paper-facts.ts';
 import { planTree } from '../../../../graph/lineage/plan-tree.ts';
 import { readingNeed } from '../../../../graph/lineage/reading-need.ts';
 import { beforePaper, ofTopic, type StudyOptions } from '../../../../graph/lineage/study-choice.ts';
 import { studyHours, studyOrder, studyStages } from '../../../../graph/lineage/study-order.ts';
 import { affordable, studyWeeks } from '../../../../graph/lineage/study-weeks.ts';
 import { titleWords, wordIndex } from '../../../../graph/lineage/title-words.ts';
-import { type Drawing, draw, numberOf } from '../../../support/graphs.ts';
+import type { ReaderNotes } from '../../../../graph/model/paper.ts';
+import { type Drawing, draw, nameIndexOf, numberOf } from '../../../support/graphs.ts';
 
 /** `agreement` is hard, and `agreement simple` by the same author retells it; `raft` builds on the first. */
 const consensus: Drawing = {
@@ -36,7 +37,7 @@ function consensusStrength(graph: CitationGraph): CitationStrength {
 
 function factsOf(
   graph: CitationGraph,
-  notes: Readonly<Record<string, PaperNotes>> = {},
+  notes: Readonly<Record<string, ReaderNotes>> = {},
   strength = consensusStrength(graph),
 ): PaperFacts {
   const at = (id: string) => numberOf(graph, id);
@@ -53,12 +54,13 @@ function factsOf(
     surveys: new Set(graph.ids.includes('survey') ? [at('survey')] : []),
     authors: { offsets, targets: Uint32Array.from(graph.ids.flatMap(authorOf)) },
     notes: new Map(Object.entries(notes).map(([id, each]) => [at(id), each])),
+    topics: nameIndexOf(graph.ids.map((id) => notes[id]?.topics ?? [])),
     strength,
     isReadable: Uint8Array.from(graph.ids, (id) => (id === 'web' ? 0 : 1)),
   };
 }
 
-const hardAndEasy: Readonly<Record<string, PaperNotes>> = {
+const hardAndEasy: Readonly<Record<string, ReaderNotes>> = {
   agreement: { level: 3, topics: ['consensus'] },
   'agreement simple': { level: 1, topics: ['consensus'] },
 };
@@ -66,7 +68,7 @@ const hardAndEasy: Readonly<Record<string, PaperNotes>> = {
 describe('what to read before a paper', () => {
   const { graph } = draw(consensus);
   const raft = numberOf(graph, 'raft');
-  const names = (notes: Readonly<Record<string, PaperNotes>>, known: readonly string[] = []) =>
+  const names = (notes: Readonly<Record<string, ReaderNotes>>, known: readonly string[] = []) =>
     beforePaper(graph, factsOf(graph, notes), raft, {
       limit: 8,
       known: new Set(known.map((id) => numberOf(graph, id))),
@@ -165,7 +167,7 @@ describe('a paper that the goal only compares itself with', () => {
   });
 
   it('may be read after it', () => {
-    const notes: Readonly<Record<string, PaperNotes>> = { goal: { level: 1 }, rival: { level: 3 } };
+    const notes: Readonly<Record<string, ReaderNotes>> = { goal: { level: 1 }, rival: { level: 3 } };
     const order = studyOrder(graph, factsOf(graph, notes, strength), [at('goal'), at('rival')]);
     expect(order.map((paper) => graph.ids[paper])).toEqual(['goal', 'rival']);
   });
@@ -219,7 +221,7 @@ describe('the time of a plan', () => {
   const hoursOf = (paper: number) => [1, 2, 3, 4][paper]!;
 
   it('follows from words and difficulty', () => {
-    const notes = new Map<number, PaperNotes>([
+    const notes = new Map<number, ReaderNotes>([
       [0, { words: 6600, level: 1 }],
       [1, { words: 6000, level: 3 }],
     ]);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import { subjectsAmong } from '../../../../graph/lineage/subjects.ts';
 import { titleWords } from '../../../../graph/lineage/title-words.ts';
+import { nameIndexOf } from '../../../support/graphs.ts';
 
 /** `groups` rings of `size` papers, each citing the two before it, and one citation from each group to the next. */
 function rings(groups: number, size: number) {
@@ -29,7 +30,11 @@ describe('subjects', () => {
     const { graph, groupOf } = rings(4, 12);
     const titles = titleWords(graph.ids.map((_, paper) => `subject${groupOf(paper)} number${paper}`));
     const papers = [...graph.ids.keys()];
-    const { clusterOf, clusterCount, sizes } = subjectsAmong(graph, { titles, notes: new Map() }, papers);
+    const { clusterOf, clusterCount, sizes } = subjectsAmong(
+      graph,
+      { titles, topics: nameIndexOf([], graph.paperCount) },
+      papers,
+    );
     expect(clusterCount).toBe(4);
     expect([...sizes]).toEqual([12, 12, 12, 12]);
     const subjectOf = new Map(papers.map((paper) => [groupOf(paper), clusterOf[paper]]));
@@ -43,13 +48,11 @@ describe('subjects', () => {
         ...{ handle, id: String(handle).padStart(2, '0'), year: 2000, publishedOn: null, stub: false, references: [] },
       })),
     ).graph;
-    const notes = new Map(
-      [...alone.ids.keys()].map((paper) => [paper, { topics: [paper % 2 === 0 ? 'clocks' : 'logs'] }]),
-    );
+    const topics = nameIndexOf(alone.ids.map((_, paper) => [paper % 2 === 0 ? 'clocks' : 'logs']));
     const titles = titleWords(alone.ids.map(() => null));
-    const { clusterOf } = subjectsAmong(alone, { titles, notes }, [...alone.ids.keys()]);
+    const { clusterOf } = subjectsAmong(alone, { titles, topics }, [...alone.ids.keys()]);
     expect(new Set(clusterOf.filter((_, paper) => paper % 2 === 0)).size).toBe(1);
     expect(clusterOf[0]).not.toBe(clusterOf[1]);
-    expect(subjectsAmong(graph, { titles: titleWords([]), notes }, []).clusterCount).toBe(0);
+    expect(subjectsAmong(graph, { titles: titleWords([]), topics }, []).clusterCount).toBe(0);
   });
 });

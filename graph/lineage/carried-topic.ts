@@ -1,0 +1,47 @@
+/** Finds the papers that carry a topic, in whatever spelling. */
+import { findName, isFirstName, type NameIndex, papersOfName, writtenName } from './name-index.ts';
+
+export interface CarriedTopic {
+  /** In the spelling that most papers have. */
+  readonly name: string;
+  /** All that carry it. */
+  readonly total: number;
+  /** The most cited of them, the most cited first; ties by id. */
+  readonly papers: readonly number[];
+  /** Whether it is the main topic of one of its papers. */
+  readonly isMainOf: (paper: number) => boolean;
+}
+
+interface PapersWithTopics {
+  readonly topics: NameIndex;
+  readonly ids: readonly string[];
+  readonly citationCount: (paper: number) => number;
+}
+
+/** Papers that stand for a topic at most. A topic of OpenAlex may have hundreds of thousands. */
+export const mostOfTopic = 1000;
+
+/** Undefined when no paper carries it. */
+export function carriedTopic({ topics, ids, citationCount }: PapersWithTopics, text: string): CarriedTopic | undefined {
+  const size = (name: number) => papersOfName(topics, name).length;
+  const spellings = findName(topics, text).sort((a, b) => size(b) - size(a));
+  if (spellings.length === 0) return undefined;
+  const all = spellings.map((name) => papersOfName(topics, name)).reduce(union);
+  const least = all.map(citationCount).sort().at(-mostOfTopic) ?? 0;
+  const papers = Array.from(all.filter((paper) => citationCount(paper) >= least))
+    .sort((a, b) => citationCount(b) - citationCount(a) || (ids[a]! < ids[b]! ? -1 : 1))
+    .slice(0, mostOfTopic);
+  return {
+    name: writtenName(topics, spellings[0]!),
+    total: all.length,
+    papers,
+    isMainOf: (paper) => spellings.some((name) => isFirstName(topics, paper, name)),
+  };
+}
+
+function union(some: Uint32Array, others: Uint32Array): Uint32Array {
+  const both = new Uint32Array(some.length + others.length);
+  both.set(some);
+  both.set(others, some.length);
+  return both.sort().filter((paper, at) => paper !== both[at - 1]);
+}

@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { openEngine } from '../../../../graph/engine/open-engine.ts';
+import { mostOfTopic } from '../../../../graph/lineage/carried-topic.ts';
+import { storedPaper, storeWith } from './small-graph.ts';
+
+const about = (id: string, ...topics: string[]) => storedPaper({ id, notes: { topics } });
+
+it('takes the spellings of several sources for one topic', async () => {
+  const papers = [
+    about('a', 'quorums'),
+    about('b', 'quorums', 'Quorum'),
+    about('c', 'Storage', 'Quorum'),
+    about('d', 'quorums'),
+  ];
+  const engine = openEngine({ store: await storeWith({ papers }) });
+  expect(await engine.subjects('quorum')).toEqual([{ kind: 'topic', text: 'quorums', papers: ['a', 'b', 'c', 'd'] }]);
+});
+
+it('prefers a paper to a keyword of the same name', async () => {
+  const papers = [storedPaper({ id: 'a', shortNames: ['Paxos'] }), about('b', 'Consensus', 'Paxos')];
+  const engine = openEngine({ store: await storeWith({ papers }) });
+  expect((await engine.subjects('Paxos')).map(({ text }) => text)).toEqual(['Paxos', 'Paxos (topic)']);
+});
+
+it.each([
+  ['held in memory', 10],
+  ['too large to be held', 0],
+])('lets the most cited papers stand for a large topic and counts all, in a graph %s', async (_, maxCitations) => {
+  const papers = [...Array.from({ length: mostOfTopic + 4 }, (_, at) => about(`p${at}`, 'Logs')), about('z', 'Logs')];
+  const store = await storeWith({ papers, citations: [{ citing: 'p1', cited: 'z', sources: ['test'] }] });
+  const [topic] = await openEngine({ store, maxCitations }).subjects('logs');
+  expect([topic.total, topic.papers.length, topic.papers[0]]).toEqual([mostOfTopic + 5, mostOfTopic, 'z']);
+});
