@@ -27,8 +27,9 @@ export type { Tie } from './pipeline/explain/join-forms.ts';
 export type { NearMiss } from './pipeline/explain/near-misses.ts';
 export { type MeaningLine, type Member, type WhyMerged, whyMerged } from './pipeline/explain/why-merged.ts';
 export { followIfThere } from './pipeline/follow-library.ts';
-export { type ImportOptions, type ImportReport, importGraph } from './pipeline/import/import-graph.ts';
+export { type ImportOptions, type ImportProgress, importGraph } from './pipeline/import/import-graph.ts';
 export { importSnapshot, type SnapshotSlice } from './pipeline/import/import-snapshot.ts';
+export type { ImportReport } from './pipeline/import/store-staged.ts';
 export { type IngestOptions, type IngestReport, type IngestRequest, ingest } from './pipeline/ingest.ts';
 export { collectionInput, type Input, runInputs } from './pipeline/journal.ts';
 export {

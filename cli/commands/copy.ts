@@ -20,7 +20,7 @@ export async function copyCommand(
   // The library's own file can always hold the graph: files are written from there.
   const opened =
     files === undefined
-      ? library.alone(() => openConfiguredStore(config, { create: true, replace: true }))
+      ? library.alone('following', () => openConfiguredStore(config, { create: true, replace: true }))
       : openStore(config.library);
   const graph = await opened.catch((error: unknown) => {
     library.close();

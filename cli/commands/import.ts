@@ -1,7 +1,13 @@
 /** `stemma import`: a ready citation graph, or a slice of the OpenAlex snapshot, into the store. */
 import { basename, extname } from 'node:path';
 import { fold, StemmaError } from '../../graph/index.ts';
-import { type ImportReport, importGraph, importSnapshot, type Stores } from '../../ingest/index.ts';
+import {
+  type ImportProgress,
+  type ImportReport,
+  importGraph,
+  importSnapshot,
+  type Stores,
+} from '../../ingest/index.ts';
 import { counted } from '../report.ts';
 import { closeStores, configure, type Overrides, openStores } from '../session.ts';
 
@@ -32,13 +38,16 @@ export async function importCommand(files: readonly string[], options: ImportCom
       process.stdout.write(`${JSON.stringify(report)}\n`);
       return;
     }
-    const { papers, stubs, citations, loops, repeats, repeatedPapers, outside } = report;
+    const { papers, stubs, citations, loops, repeats, repeatedPapers, outside, untitled = 0 } = report;
     const size = `${counted(papers, 'paper')} (${stubs.toLocaleString('en')} only named by citations), ${counted(citations, 'citation')}`;
     const again =
-      repeatedPapers === 0 ? '' : ` ${counted(repeatedPapers, 'row')} repeated a paper; the first one counts.`;
+      repeatedPapers === 0
+        ? ''
+        : ` ${counted(repeatedPapers, 'row')} repeated a paper; the ${options.openalex === true ? 'newest' : 'first'} one counts.`;
     const left = outside === undefined ? '' : ` ${counted(outside, 'citation')} lead to works that are not wanted.`;
+    const unnamed = untitled === 0 ? '' : ` Left out ${counted(untitled, 'work')} without a title.`;
     process.stdout.write(
-      `${name}: ${size}; ${counted(loops, 'loop')} and ${counted(repeats, 'repeat')} set aside.${again}${left}\n`,
+      `${name}: ${size}; ${counted(loops, 'loop')} and ${counted(repeats, 'repeat')} set aside.${again}${left}${unnamed}\n`,
     );
   } finally {
     await closeStores(stores);
@@ -51,7 +60,7 @@ function importWith(
   name: string,
   { openalex, reversed, topic, venue, from, to, like, steps }: ImportCommandOptions,
 ): Promise<ImportReport> {
-  const progress = process.stderr.isTTY ? { onProgress: showCounts } : {};
+  const progress = process.stderr.isTTY ? { onProgress: showProgress } : {};
   const slice = {
     ...(topic === undefined ? {} : { topics: topic }),
     ...(venue === undefined ? {} : { venues: venue }),
@@ -75,6 +84,10 @@ function whole(option: string, text: string): number {
   throw new StemmaError('wrong-use', `${option} must be a whole number, not "${text}".`);
 }
 
-function showCounts(papers: number, citations: number): void {
-  process.stderr.write(`\r${papers.toLocaleString('en')} papers, ${citations.toLocaleString('en')} citations `);
+function showProgress(progress: ImportProgress): void {
+  const line =
+    progress.step === 'store'
+      ? `Storing: ${counted(progress.papers, 'paper')}, ${counted(progress.citations, 'citation')}`
+      : `${progress.step === 'read' ? 'Reading' : 'Following citations'}: file ${progress.file} of ${progress.files}`;
+  process.stderr.write(`\r${line.padEnd(60)}`);
 }

@@ -23,23 +23,16 @@ export class ImportRows {
     this.#connection = connection;
   }
 
-  rowOf(id: string, source: string): number | undefined {
+  #rowOf(id: string, source: string): number | undefined {
     return this.#connection.get<[number]>('SELECT n FROM imported_papers WHERE id = ? AND source = ?', [
       id,
       source,
     ])?.[0];
   }
 
-  /**
-   * A paper that is only named (`stub`) never replaces a description.
-   * @param row as `rowOf` gives it
-   */
-  write(
-    id: string,
-    source: string,
-    paper: StoredPaper,
-    row = this.rowOf(id, source),
-  ): { readonly n: number; readonly isChanged: boolean } {
+  /** A paper that is only named (`stub`) never replaces a description. */
+  write(id: string, source: string, paper: StoredPaper): { readonly n: number; readonly isChanged: boolean } {
+    const row = this.#rowOf(id, source);
     const body = canonicalJson(paper);
     if (row === undefined) {
       const sql = 'INSERT INTO imported_papers (id, source, body) VALUES (?, ?, ?)';

@@ -28,6 +28,8 @@ export interface Job {
   readonly detail: string;
 }
 
+const tasks = { following: 'brings the graph up to date', importing: 'imports a graph' } as const;
+
 export class Library {
   readonly location: string;
   readonly lists: ListRows;
@@ -73,13 +75,13 @@ export class Library {
   }
 
   /**
-   * Runs work that no two processes may do at once, such as filling a graph on a server. Others go on reading and writing the library.
+   * Runs work that no two processes may do at once, such as filling the graph. Others go on reading and writing the library.
    * The lock is on a file of its own, and ends with the process.
    * @throws StemmaError `store-busy` when another process takes longer than `patience` milliseconds
    */
-  async alone<T>(work: () => Promise<T>, patience?: number): Promise<T> {
-    const lock = new Connection(`${this.location}.following`);
-    lock.onWarning = () => this.#connection.onWarning('Waiting for another process that brings the graph up to date.');
+  async alone<T>(task: keyof typeof tasks, work: () => Promise<T>, patience?: number): Promise<T> {
+    const lock = new Connection(`${this.location}.${task}`);
+    lock.onWarning = () => this.#connection.onWarning(`Waiting for another process that ${tasks[task]}.`);
     try {
       return await lock.writeAlone(work, patience);
     } finally {

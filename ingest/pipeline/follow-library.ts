@@ -2,6 +2,7 @@
  * Brings a graph up to date with the library, from the notes of what changed. A run that is killed in between is completed by
  * the next; an empty graph, and one that was away for long, is filled anew.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { knownSystems } from '../../graph/engine/known-systems.ts';
 import { isStemmaError, StemmaError } from '../../graph/model/errors.ts';
 import type { GraphChanges, GraphStore } from '../../graph/store/graph-store.ts';
@@ -20,6 +21,8 @@ export interface FollowCounts {
   readonly citations: number;
   readonly removedPapers: number;
 }
+
+const unchanged: FollowCounts = { papers: 0, citations: 0, removedPapers: 0 };
 
 /** What the graph has now. */
 export interface Followed {
@@ -45,8 +48,9 @@ export async function followIfThere(
   try {
     const onProgress = (done: number, total: number) => onEvent({ type: 'stage', stage: 'store', done, total });
     const follow = () => followLibrary(library, graph, onProgress);
-    // A graph in a file is filled in seconds; on a server, a second process would begin anew what the first has half done.
-    const changed = await (graph.kind === 'sqlite' ? follow() : library.alone(follow, patience));
+    // One process at a time: a second one would begin anew what the first has half done, or overwrite it with older rows.
+    const isCurrent = isDeepStrictEqual(await graph.origin(), library.notes.state());
+    const changed = isCurrent ? unchanged : await library.alone('following', follow, patience);
     // Their papers may have come, or have another id now.
     if (changed.papers + changed.removedPapers > 0 && systems.length > 0) {
       await graph.apply({ systems: await knownSystems(graph, systems) });
@@ -56,8 +60,7 @@ export async function followIfThere(
   } catch (error) {
     if (!isStemmaError(error) || error.code !== 'store-unavailable' || graph.kind === 'sqlite') throw error;
     const { works, stubs } = library.works.counts();
-    const changed = { papers: 0, citations: 0, removedPapers: 0 };
-    return { papers: works, full: works - stubs, citations: 0, changed, graphBehind: error.message };
+    return { papers: works, full: works - stubs, citations: 0, changed: unchanged, graphBehind: error.message };
   }
 }
 
@@ -90,7 +93,7 @@ export async function followLibrary(
 }
 
 class Following {
-  readonly counts = { papers: 0, citations: 0, removedPapers: 0 };
+  readonly counts = { ...unchanged };
   readonly #library: Library;
   readonly #graph: GraphStore;
   readonly #onProgress: (done: number, total: number) => void;

@@ -2,29 +2,24 @@
  * The bundled field and a generated graph beside it, in the SQLite store and in a real Neo4j: what it takes to bring them there,
  * and whether both give the same answers and exports. Run by `compare-stores.mjs`.
  */
-import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { fileURLToPath } from 'node:url';
 import { exportFormats } from '../../graph/export/export-formats.ts';
 import { exportSelection } from '../../graph/export/export-selection.ts';
 import { type Engine, type GraphStore, openEngine } from '../../graph/index.ts';
 import { canonicalJson } from '../../graph/sqlite/documents.ts';
 import { openNeo4jStore } from '../../graph/store/neo4j/neo4j-store.ts';
 import { openSqliteStore } from '../../graph/store/sqlite/sqlite-store.ts';
+import { commandCost } from '../bench/command-cost.ts';
 import { copyingModel } from '../bench/data/copying-model.ts';
 import buildProgram from '../support/build.ts';
 import { clearDatabase, connect, type Neo4jServer, startNeo4j } from '../support/neo4j-server.ts';
 import { distinctReferences, idOf } from './scale-graph.ts';
-
-const main = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 
 /** Prints what it measures. The exit code is 1 when the stores differ. */
 export async function compareStores(papers: number): Promise<void> {
@@ -77,11 +72,6 @@ function letters(number: number): string {
   return [...String(number)].map((digit) => 'bcdfghjklm'[Number(digit)]).join('a');
 }
 
-/** Tells the third stream what the process took, when it ends. */
-const usageAtExit = `data:text/javascript,import { writeSync } from 'node:fs';
-  process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())));`;
-
-/** Runs a command as a user does. */
 async function measured(
   what: string,
   args: readonly string[],
@@ -89,22 +79,9 @@ async function measured(
   server?: Neo4jServer,
 ): Promise<void> {
   const before = await serverSeconds(server);
-  const started = performance.now();
-  const child = spawn(process.execPath, ['--import', usageAtExit, main, ...args], {
-    env: { PATH: process.env.PATH, STEMMA_OFFLINE: '1', ...env },
-    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
-  });
-  const [errors, usage, [code]] = await Promise.all([
-    text(child.stderr!),
-    text(child.stdio[3] as Readable),
-    once(child, 'close'),
-  ]);
-  if (code !== 0) throw new Error(`stemma ${args.join(' ')} ended with ${code}: ${errors}`);
-  const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(usage) as NodeJS.ResourceUsage;
-  const seconds = ((userCPUTime + systemCPUTime) / 1e6).toFixed(1);
-  const ofServer = server === undefined ? '' : `, server ${((await serverSeconds(server)) - before).toFixed(1)} s CPU`;
-  const wall = ((performance.now() - started) / 1000).toFixed(0);
-  console.log(`${what}: ${seconds} s CPU, ${Math.round(maxRSS / 1000)} MB${ofServer}; ${wall} s in all`);
+  const { cost } = await commandCost(args, env);
+  const ofServer = server === undefined ? '' : `; server ${((await serverSeconds(server)) - before).toFixed(1)} s CPU`;
+  console.log(`${what}: ${cost}${ofServer}`);
 }
 
 /** CPU time so far, where the system tells. */

@@ -1,9 +1,10 @@
 /** `papers.csv` (id, title, year, …) with `citations.csv` (citing, cited): columns by name, in any order. */
 import { createReadStream } from 'node:fs';
 import { basename } from 'node:path';
+import { pipeline } from 'node:stream';
 import { type Options, parse } from 'csv-parse';
 import { StemmaError } from '../../../graph/model/errors.ts';
-import { type ReadyItem, type ReadyKind, readyPaper, toAuthors, toYear } from './ready-graph.ts';
+import { type ReadyItem, readyPaper, toAuthors, toYear } from './ready-graph.ts';
 
 const columnNames = {
   id: ['id', 'paper', 'key', 'node', 'doi'],
@@ -16,20 +17,15 @@ const columnNames = {
   cited: ['cited', 'target', 'to', 'cited_id'],
 } as const;
 
-/**
- * A file with a column for the citing and one for the cited paper holds citations, any other papers.
- * @param wanted a file of the other kind ends after its header
- */
-export async function* readCsv(path: string, wanted: ReadyKind): AsyncGenerator<ReadyItem> {
+/** A file with a column for the citing and one for the cited paper holds citations, any other papers. */
+export async function* readCsv(path: string): AsyncGenerator<ReadyItem> {
   let columns: Map<string, number> | undefined;
   let number = 0;
   try {
     for await (const record of recordsOf<string[]>(path)) {
       number++;
-      if (columns === undefined) {
-        columns = headerOf(record, path);
-        if (holdsCitations(columns) !== (wanted === 'citation')) return;
-      } else yield itemOf(record, columns);
+      if (columns === undefined) columns = headerOf(record, path);
+      else yield itemOf(record, columns);
     }
   } catch (cause) {
     if (cause instanceof StemmaError) throw cause;
@@ -44,7 +40,7 @@ class BadRow extends Error {}
 function recordsOf<T>(path: string, options: Options = {}): AsyncIterable<T> {
   const delimiter = path.endsWith('.tsv') ? '\t' : ',';
   const lenient = { bom: true, relax_column_count: true, skip_empty_lines: true, relax_quotes: true };
-  return createReadStream(path).pipe(parse({ delimiter, ...lenient, ...options }));
+  return pipeline(createReadStream(path), parse({ delimiter, ...lenient, ...options }), () => {});
 }
 
 /** Looked for only when a row is wrong: to keep it for each row takes as long as reading them. */

@@ -1,8 +1,10 @@
 /** A slice of the OpenAlex snapshot into the library: what is wanted by name and year, or what lies near a reading list. */
+import { hash } from 'node:crypto';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import type { Stores } from '../../library/stores.ts';
-import { type ImportOptions, type ImportReport, importGraph } from './import-graph.ts';
+import { type ImportOptions, importGraph } from './import-graph.ts';
 import { readSnapshot, snapshotParts, type WantedWorks, workNumber, worksNear } from './openalex-snapshot.ts';
+import type { ImportReport } from './store-staged.ts';
 
 export interface SnapshotSlice extends Omit<WantedWorks, 'near'> {
   /** Id of a reading list in the library: only papers near its papers are wanted. */
@@ -18,10 +20,13 @@ export async function importSnapshot(
   { like, steps = 1, ...wanted }: SnapshotSlice,
   options: Pick<ImportOptions, 'onProgress'> = {},
 ): Promise<ImportReport> {
-  const parts = (await Promise.all(paths.map(snapshotParts))).flat();
-  const near = like === undefined ? undefined : await worksNear(parts, await papersOfList(stores, like), steps);
+  // Folders are named by date. The newest comes first, so that its version of a work counts.
+  const parts = (await Promise.all(paths.map(snapshotParts))).flat().sort().reverse();
+  const onPart = (file: number, files: number) => options.onProgress?.({ step: 'search', file, files });
+  const near = like === undefined ? undefined : await worksNear(parts, await papersOfList(stores, like), steps, onPart);
   const read = readSnapshot({ ...wanted, ...(near === undefined ? {} : { near }) }, new Date().getFullYear());
-  return importGraph(stores, parts, { ...options, name: 'openalex', read, isClosed: true });
+  const key = JSON.stringify([wanted, near && hash('sha256', new Uint8Array(Float64Array.from(near).buffer))]);
+  return importGraph(stores, parts, { ...options, name: 'openalex', slice: { read, key } });
 }
 
 async function papersOfList({ library, graph }: Stores, list: string) {

@@ -1,5 +1,6 @@
 /** Files with one JSON object a line, packed with gzip or not. */
 import { createReadStream } from 'node:fs';
+import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { StemmaError } from '../../../graph/model/errors.ts';
 
@@ -9,32 +10,47 @@ export interface JsonLine {
   readonly where: string;
 }
 
-/** @throws StemmaError `bad-input` naming file and line */
-export async function* jsonLines(path: string): AsyncGenerator<JsonLine> {
+/**
+ * @param shorten gives the JSON to parse in place of a line, or an empty text to skip the line
+ * @throws StemmaError `bad-input` naming file and line
+ */
+export async function* jsonLines(path: string, shorten = (line: string) => line): AsyncGenerator<JsonLine> {
   let number = 0;
   for await (const raw of linesOf(path)) {
     number++;
-    const line = raw.replace(/^\uFEFF/, '').trim();
+    const line = shorten(raw.trim());
     if (line !== '') yield { value: parseLine(line, path, number), where: `${path}, line ${number}` };
   }
 }
 
+const newline = 10;
+const chunkSize = 1 << 20;
+/** Works with thousands of authors have a few megabytes. */
+const longestLine = 100 * chunkSize;
+
 async function* linesOf(path: string): AsyncGenerator<string> {
-  const file = createReadStream(path);
-  const text = new TextDecoder();
-  let rest = '';
+  const file = createReadStream(path, { highWaterMark: chunkSize });
+  const chunks: AsyncIterable<Buffer> = path.endsWith('.gz')
+    ? pipeline(file, createGunzip({ chunkSize }), () => {})
+    : file;
+  const begun: Buffer[] = [];
   try {
-    for await (const part of path.endsWith('.gz') ? file.pipe(createGunzip()) : file) {
-      const lines = (rest + text.decode(part as Uint8Array, { stream: true })).split('\n');
-      rest = lines.pop()!;
-      yield* lines;
+    for await (const chunk of chunks) {
+      let start = 0;
+      for (let end = chunk.indexOf(newline); end >= 0; end = chunk.indexOf(newline, start)) {
+        const last = chunk.subarray(start, end);
+        yield (begun.length === 0 ? last : Buffer.concat([...begun.splice(0), last])).toString();
+        start = end + 1;
+      }
+      begun.push(chunk.subarray(start));
+      if (begun.reduce((sum, { length }) => sum + length, 0) > longestLine) throw new Error('a line has over 100 MB');
     }
   } catch (cause) {
     throw new StemmaError('bad-input', `${path} cannot be read to its end: ${(cause as Error).message}.`, { cause });
   } finally {
     file.destroy();
   }
-  yield rest + text.decode();
+  yield Buffer.concat(begun).toString();
 }
 
 function parseLine(line: string, path: string, number: number): Record<string, unknown> {

@@ -1,5 +1,5 @@
 /** A citation graph that somebody made already: papers and pairs, read one by one from a file. */
-import { parseIdentifier } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifierKeys, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { Author, StoredPaper } from '../../../graph/model/paper.ts';
 
 export interface ReadyPaper {
@@ -19,18 +19,18 @@ export interface ReadyCitation {
   readonly cited: string;
 }
 
-export type ReadyItem = { readonly paper: ReadyPaper } | { readonly citation: ReadyCitation };
+export type ReadyItem =
+  /** `references` count only with the first description of the paper. */
+  | { readonly paper: ReadyPaper; readonly references?: readonly string[] }
+  | { readonly citation: ReadyCitation }
+  /** A work that is left out because it has no title. */
+  | { readonly untitled: string };
 
-export type ReadyKind = 'paper' | 'citation';
-
-/**
- * Items in any order; a citation may name papers that come later, or never. Files are read once for each kind; what is of
- * the other kind may be left out.
- */
-export type ReadGraph = (path: string, wanted: ReadyKind) => AsyncIterable<ReadyItem>;
+/** Items in any order; a citation may name papers that come later, or never. */
+export type ReadGraph = (path: string) => AsyncIterable<ReadyItem>;
 
 /** What a file calls a paper, as the id it gets here: a DOI or arXiv id in canonical form, else `name:id`. */
-export function readyId(name: string, id: string, doi: string | null = null): string {
+function readyId(name: string, id: string, doi: string | null): string {
   return parseIdentifier(doi ?? '') ?? parseIdentifier(id) ?? `${name}:${id}`;
 }
 
@@ -54,4 +54,35 @@ export function toAuthors(text: string | undefined): Author[] {
     .map((name) => name.trim())
     .filter((name) => name !== '')
     .map((name) => ({ name }));
+}
+
+/** @param graph the name of the graph */
+export function toStored(
+  graph: string,
+  { id: named, title, year, authors, venue, doi, described }: ReadyPaper,
+): StoredPaper {
+  const id = identifierKeys(described?.identifiers ?? {})[0] ?? readyId(graph, named, doi);
+  if (described !== undefined) return { ...described, id };
+  return {
+    id,
+    title: title ?? named,
+    shortNames: [],
+    year,
+    publishedOn: null,
+    authors,
+    venue,
+    type: 'document',
+    abstract: null,
+    identifiers: identifiersOf(id),
+    url: null,
+    status: 'full',
+    referencesStatus: 'unknown',
+    reportedReferenceCount: null,
+  };
+}
+
+function identifiersOf(id: string): Identifiers {
+  const [scheme] = id.split(':', 1);
+  const isIdentifier = parseIdentifier(id) === id && scheme !== 'title';
+  return isIdentifier ? { [scheme as 'doi']: id.slice(scheme!.length + 1) } : {};
 }

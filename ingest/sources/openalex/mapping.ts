@@ -22,7 +22,7 @@ import { list, listOrNothing, number, record, text } from '../shared/tolerant.ts
 export const sourceName = 'openalex';
 
 /** The record to which deleted works were pointed: hundreds of thousands of unrelated papers "cite" it. */
-const sink = 'W4285719527';
+export const sink = 'W4285719527';
 
 const location = record({
   id: text,

@@ -5,9 +5,13 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { importGraph } from '../../../../../ingest/pipeline/import/import-graph.ts';
 import { importSnapshot } from '../../../../../ingest/pipeline/import/import-snapshot.ts';
+import { worksNear } from '../../../../../ingest/pipeline/import/openalex-snapshot.ts';
 import { ingest } from '../../../../../ingest/pipeline/ingest.ts';
+import { doiOfWork, madeWorks } from '../../../../bench/data/made-snapshot.ts';
 import { collect } from '../../../../support/store-fixtures.ts';
 import { temporaryFolder, temporaryStores } from '../../../../support/temporary-store.ts';
+
+type Step = { readonly step: string; readonly file?: number };
 
 /** A work as the snapshot has it, with its null fields. */
 function work(number: number, cites: readonly number[], fields: object = {}) {
@@ -110,6 +114,66 @@ describe('a slice of the OpenAlex snapshot', () => {
     await writeFile(cut, gzipSync(JSON.stringify(work(6, []))).subarray(0, 60));
     await expect(importSnapshot(stores, [folder], {})).rejects.toThrow(cut);
     expect(await collect(stores.graph.allPapers())).toEqual([]);
+  });
+
+  it('keeps the newest version of a work that stands in two parts', async () => {
+    const [stores, folder] = [await temporaryStores(), await snapshot()];
+    await writeFile(
+      join(folder, 'works/updated_date=2026-11-01.jsonl'),
+      JSON.stringify(work(4, [1], { title: 'New' })),
+    );
+    expect(await importSnapshot(stores, [folder], {})).toMatchObject({ papers: 5, citations: 3, repeatedPapers: 1 });
+    expect(stores.library.papers.followed(['doi:10.1000/w4'])).toMatchObject({
+      papers: [{ title: 'New' }],
+      citations: [{ cited: 'doi:10.1000/w1' }],
+    });
+  });
+
+  it('does not take works for near because they all cite the record of deleted works', async () => {
+    const file = join(await temporaryFolder(), 'works.jsonl');
+    await writeFile(file, [1, 2].map((number) => JSON.stringify(work(number, [4285719527]))).join('\n'));
+    expect(await worksNear([file], { works: new Set([1]), dois: new Set() }, 2, () => {})).toEqual(new Set([1]));
+  });
+
+  it('reads the same from lines in the usual shape, which are parsed in part, as from others', async () => {
+    const usual = [...madeWorks(0, 1100, 1100)];
+    const spaced = usual.map((line) => `${JSON.stringify(JSON.parse(line), null, 2).replaceAll('\n', ' ')}\r\n`);
+    const read = async (lines: readonly string[]) => {
+      const [stores, file] = [await temporaryStores(), join(await temporaryFolder(), 'works.jsonl')];
+      await writeFile(file, lines.join(''));
+      const near = await worksNear([file], { works: new Set(), dois: new Set([doiOfWork(60)]) }, 1, () => {});
+      const report = await importSnapshot(stores, [file], {});
+      return { near, report, papers: await collect(stores.graph.allPapers()) };
+    };
+    const expected = await read(spaced);
+    expect(expected.near.size).toBeGreaterThan(5);
+    expect(expected.report).toMatchObject({ papers: 1093, untitled: 6, repeatedPapers: 1 });
+    expect(await read(usual)).toEqual(expected);
+  });
+
+  it.each([
+    ['while reading', ({ file }: Step) => file === 2, {}, [2], 5],
+    ['while storing', ({ step }: Step) => step === 'store', {}, [], 5],
+    ['with another choice', ({ file }: Step) => file === 2, { to: 1993 }, [1, 2], 3],
+  ])('reads only what it lacks after an interruption %s', async (_, isEnd, choice, readAgain, papers) => {
+    const [stores, folder] = [await temporaryStores(), await snapshot()];
+    const interrupt = (progress: Step) => {
+      if (isEnd(progress)) throw new Error('interrupted');
+    };
+    await expect(importSnapshot(stores, [folder], {}, { onProgress: interrupt })).rejects.toThrow('interrupted');
+    const steps: Step[] = [];
+    await importSnapshot(stores, [folder], choice, { onProgress: (step) => steps.push(step) });
+    expect(steps.flatMap(({ file }) => file ?? [])).toEqual(readAgain);
+    expect(await stores.graph.size()).toEqual({ papers, citations: (await kept(choice)).citations.length });
+    expect(existsSync(`${stores.library.location}.import`)).toBe(false);
+  });
+
+  it('lets others write to the library while it reads and between its batches', async () => {
+    const stores = await temporaryStores();
+    const writes: Promise<string>[] = [];
+    const onProgress = ({ step }: Step) => writes.push(stores.library.transaction(async () => step, 0));
+    await importSnapshot(stores, [await snapshot()], {}, { onProgress });
+    expect(await Promise.all(writes)).toEqual(['read', 'read', 'store', 'store']);
   });
 
   it('in Parquet says how to read it where DuckDB is missing', async (context) => {
