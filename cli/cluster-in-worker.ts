@@ -3,12 +3,9 @@ import { Worker } from 'node:worker_threads';
 import type { ClustersAnswer, ClustersQuery } from '../graph/index.ts';
 import type { Config } from '../server/config.ts';
 
-/** A thread holds the arrays once more: of a larger graph there shall be one copy. */
-const mostCitations = 2_000_000;
-
 export interface ClusterWorker {
-  /** Null for a graph that is too large to be held twice. Rejects when the thread fails, or `signal` ended it. */
-  cluster(query: ClustersQuery, citations: number, signal: AbortSignal): Promise<ClustersAnswer> | null;
+  /** Null after `close`. Rejects when the thread fails, or `signal` ended it. */
+  cluster(query: ClustersQuery, signal: AbortSignal): Promise<ClustersAnswer> | null;
   /** Ends what is under way, and starts nothing more. */
   close(): Promise<void>;
 }
@@ -17,8 +14,8 @@ export function clusterInWorker(config: Config): ClusterWorker {
   const running = new Set<Worker>();
   let isClosed = false;
   return {
-    cluster: (query, citations, signal) => {
-      if (citations > mostCitations || isClosed) return null;
+    cluster: (query, signal) => {
+      if (isClosed) return null;
       // Compiled: a thread runs what is beside this file in `dist`.
       const worker = new Worker(new URL('./cluster-worker.js', import.meta.url), { workerData: { config, query } });
       running.add(worker);

@@ -50,16 +50,13 @@ async function openLog() {
   return pino({ level: process.env.LOG_LEVEL ?? (process.stderr.isTTY ? 'warn' : 'info') }, pino.destination(2));
 }
 
-/** Clusters of a larger graph are computed on the first question for them. */
-const warmUpTo = 1_000_000;
-
 /**
  * Loads the graph and computes the page's clusters in advance. Ignores failures: the first question will report them.
  */
 async function warmUp(engine: Engine): Promise<void> {
   try {
-    const { citations } = await engine.warmUp();
-    if (citations <= warmUpTo) await engine.clusters(pageClusters);
+    await engine.warmUp();
+    await engine.clusters(pageClusters);
   } catch {
     // The first question reports it.
   }

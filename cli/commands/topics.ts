@@ -1,6 +1,7 @@
 /** `stemma topics`: which subjects the graph, or one subject, falls into, in two levels with their key papers. */
 import { type Cluster, type ClustersAnswer, labelsOf, type Paper } from '../../graph/index.ts';
 import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
+import { counted } from '../report.ts';
 
 export async function topicsCommand(name: string | undefined, options: AskingOptions): Promise<void> {
   await printAnswer(
@@ -12,8 +13,8 @@ export async function topicsCommand(name: string | undefined, options: AskingOpt
 
 export function topicsInWords({ clusters }: ClustersAnswer): string {
   return clusters
-    .map(({ terms, members, keyPapers, parts }) => {
-      const size = `${members.length} ${members.length === 1 ? 'paper' : 'papers'}`;
+    .map(({ terms, members, recorded, keyPapers, parts }) => {
+      const size = counted(Math.max(members.length, recorded), 'paper');
       return [`${nameOf(terms)} (${size}): ${examples(keyPapers)}`, ...parts.map(partLine)].join('\n');
     })
     .join('\n\n');

@@ -37,7 +37,7 @@ export const clusters = z
           members: z
             .array(z.string())
             .describe(
-              'Ids of its papers, oldest first: those with a record of their own, then, with `stubs`, the others',
+              'Ids of its papers, oldest first: those with a record of their own, then, with `stubs`, the others. In a graph of over 50,000 papers only the 500 most cited of each kind, and those of reading lists',
             ),
           between: z.array(z.string()).describe('Members that other seeds put elsewhere'),
         }),

@@ -1,12 +1,15 @@
 /**
  * The graph divided into subjects. Up to some thousand papers with records of their own they are divided by likeness, and what is
  * known only from citations goes where most of its neighbours are; a larger graph is divided by its citations.
+ * Of a whole field, the most cited papers are divided by likeness, and the others follow their references.
  */
-import { type CitationGraph, paperFlags } from '../lineage/citation-graph.ts';
+import { type CitationGraph, paperFlags, timesCited } from '../lineage/citation-graph.ts';
 import { type ClusterStability, clusterStability, compareRuns } from '../lineage/cluster-stability.ts';
 import type { Clustering } from '../lineage/leiden.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
+import { mostCited } from '../lineage/ranked-papers.ts';
 import { divide, likenessesAmong } from '../lineage/subjects.ts';
+import { rowOf, walkRows } from '../lineage/walk-rows.ts';
 
 export interface Division {
   readonly resolution: number;
@@ -17,40 +20,56 @@ export interface Division {
 /** Fewer papers are no field, more take minutes. */
 const likenessFor = { fewest: 30, most: 5000 } as const;
 
+/** Dividing more papers than this by their citations takes longer than a reader waits. */
+export const mostDivided = 50_000;
+const standingForField = 1000;
+
 export function dividedGraph(
   graph: CitationGraph,
   facts: PaperFacts,
   query: Division,
 ): Pick<ClusterStability, 'best' | 'meanAri' | 'between'> {
-  const papers = [...graph.ids.keys()].filter((paper) => (graph.flags[paper]! & paperFlags.stub) === 0);
+  const recorded = [...graph.ids.keys()].filter((paper) => (graph.flags[paper]! & paperFlags.stub) === 0);
+  const isField = graph.paperCount > mostDivided;
+  const papers = isField
+    ? mostCitedOf(graph, recorded.length < likenessFor.fewest ? [...graph.ids.keys()] : recorded, standingForField)
+    : recorded;
   if (papers.length < likenessFor.fewest || papers.length > likenessFor.most) {
     return clusterStability(graph, query, query.runs);
   }
   const pairs = likenessesAmong(graph, facts, papers);
   const runs = Array.from({ length: query.runs }, (_, run) => divide(pairs, { ...query, seed: query.seed + run }));
   const { best, meanAri, between } = compareRuns(runs);
-  return { best: withStubs(graph, papers, best), meanAri, between: between.map((place) => papers[place]!) };
+  return { best: withOthers(graph, papers, best, isField), meanAri, between: between.map((place) => papers[place]!) };
+}
+
+/** Oldest first. */
+export function mostCitedOf(graph: CitationGraph, papers: readonly number[], limit: number): number[] {
+  const citations = (paper: number) => timesCited(graph, paper);
+  return mostCited(new Uint32Array(papers), limit, citations, (paper) => graph.ids[paper]!).sort((a, b) => a - b);
 }
 
 /** Papers without neighbours in any subject make one more, the last. */
-function withStubs(graph: CitationGraph, papers: readonly number[], found: Clustering): Clustering {
+function withOthers(graph: CitationGraph, papers: readonly number[], found: Clustering, isField: boolean): Clustering {
   const none = found.clusterCount;
   const clusterOf = new Uint32Array(graph.paperCount).fill(none);
   papers.forEach((paper, place) => {
     clusterOf[paper] = found.clusterOf[place]!;
   });
-  const divided = clusterOf.slice();
-  const { citationOffsets, citationSources } = graph;
-  for (let paper = 0; paper < graph.paperCount; paper++) {
-    if (divided[paper] !== none) continue;
-    const counts = new Uint32Array(none + 1);
-    for (const citing of citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!)) {
-      counts[divided[citing]!]!++;
+  const counts = new Uint32Array(none + 1);
+  const follow = (way: 'references' | 'citations', known: Uint32Array) => {
+    const rows = walkRows(graph, way, 'all');
+    for (let paper = 0; paper < graph.paperCount; paper++) {
+      if (clusterOf[paper] !== none) continue;
+      counts.fill(0);
+      for (const other of rowOf(rows, paper)) counts[known[other]!]!++;
+      counts[none] = 0;
+      clusterOf[paper] = counts.reduce((best, count, cluster) => (count > counts[best]! ? cluster : best), none);
     }
-    counts[none] = 0;
-    const most = counts.reduce((best, count, cluster) => (count > counts[best]! ? cluster : best), none);
-    clusterOf[paper] = most;
-  }
+  };
+  // In the order of time, so that a paper hands its subject on to those that cite it.
+  if (isField) follow('references', clusterOf);
+  follow('citations', clusterOf.slice());
   const sizes = new Uint32Array(none + 1);
   for (const cluster of clusterOf) sizes[cluster]!++;
   const clusterCount = sizes[none] === 0 ? none : none + 1;

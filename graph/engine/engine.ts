@@ -51,11 +51,7 @@ export interface EngineOptions {
    * Finds clusters on another thread, from the same store, so that this one goes on answering, until `signal` is aborted.
    * Null: cluster this graph on this thread, which also happens when the other one fails.
    */
-  readonly clusterElsewhere?: (
-    query: ClustersQuery,
-    citations: number,
-    signal: AbortSignal,
-  ) => Promise<ClustersAnswer> | null;
+  readonly clusterElsewhere?: (query: ClustersQuery, signal: AbortSignal) => Promise<ClustersAnswer> | null;
 }
 
 /**

@@ -197,14 +197,19 @@ export class GraphHolder {
     return graph;
   }
 
-  async close(): Promise<void> {
+  /** Writes the snapshots now, if they lack changes. */
+  async save(): Promise<void> {
     clearTimeout(this.#saving?.timer);
     this.#saving?.save();
+    await this.#snapshots?.graph.settled();
+    await this.#snapshots?.papers.settled();
+  }
+
+  async close(): Promise<void> {
     await this.#loading?.catch((error: unknown) => {
       if (!isStemmaError(error)) throw error;
     });
-    await this.#snapshots?.graph.settled();
-    await this.#snapshots?.papers.settled();
+    await this.save();
   }
 }
 

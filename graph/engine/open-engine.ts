@@ -1,6 +1,4 @@
 /** Opens the engine: it owns the store, the arrays and the snapshot files beside them. */
-import PQueue from 'p-queue';
-import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
 import type { MainPathAnswer } from '../answers/paths.ts';
 import type { System } from '../model/system.ts';
 import { understand } from '../questions/understand.ts';
@@ -16,6 +14,7 @@ import {
   similarDefaults,
   stemmaDefaults,
 } from './bounds.ts';
+import { clusterTurns } from './cluster-turns.ts';
 import type { Engine, EngineOptions } from './engine.ts';
 import { findPapers } from './find-papers.ts';
 import { GraphHolder } from './graph-holder.ts';
@@ -28,7 +27,6 @@ import { NamedThings } from './names/named-things.ts';
 import { fullTextIndex, type OnWholeGraph, titleIndex } from './names/title-index.ts';
 import { aroundNeed, chainNeed, collectionNeed, walkNeed } from './needs.ts';
 import { authorsOf } from './queries/authors.ts';
-import { clustersOf } from './queries/clusters.ts';
 import { compareSubjects } from './queries/compare.ts';
 import { compareLists } from './queries/compare-lists.ts';
 import { fieldOf } from './queries/field.ts';
@@ -45,7 +43,6 @@ import { similarTo } from './queries/similar.ts';
 import { statsOf } from './queries/stats.ts';
 import { stemmaOf } from './queries/stemma.ts';
 import { subgraphOf } from './queries/subgraph.ts';
-import { subjectsOf } from './queries/subjects-of.ts';
 import { systemsBuiltOn } from './queries/systems.ts';
 import { defaultMaxCitations, defaultScopeLimits, wholeGraphOnly } from './scope.ts';
 import { openSnapshotFile } from './snapshot-file.ts';
@@ -60,7 +57,7 @@ export function openEngine({
   scopeLimits = defaultScopeLimits,
   systems = [],
   topicQuestions,
-  clusterElsewhere = () => null,
+  clusterElsewhere,
   library,
 }: EngineOptions): Engine {
   const snapshots =
@@ -71,7 +68,6 @@ export function openEngine({
           papers: openSnapshotFile(store, snapshotDir, factsSnapshot, onWarning),
         };
   const holder = new GraphHolder(store, snapshots, { maxCitations, scopeLimits });
-  const clusterings = new VersionCache<ClustersAnswer>(8);
   /** Of the whole collection. */
   const mainPaths = new VersionCache<MainPathAnswer>(8);
   const systemsByVersion = new VersionCache<readonly System[]>(1);
@@ -86,18 +82,7 @@ export function openEngine({
     const onWhole: OnWholeGraph = (answer) => holder.consistently({ whole: wholeGraphOnly.subjects }, answer, signal);
     return new GraphNames(store, named, (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store));
   };
-  const clusterTurns = new PQueue({ concurrency: 1 });
-  const clusterNext = (loaded: LoadedGraph, query: ClustersQuery, signal: AbortSignal): Promise<ClustersAnswer> =>
-    clusterTurns.add(
-      async () => {
-        const here = () => {
-          signal.throwIfAborted();
-          return clustersOf(store, loaded, query);
-        };
-        return clusterElsewhere(query, loaded.graph.citationCount, signal)?.catch(here) ?? here();
-      },
-      { signal },
-    );
+  const clusters = clusterTurns(store, clusterElsewhere, () => holder.save());
   return {
     store,
     paper: (id) => paperDetails(store, id, library),
@@ -184,28 +169,12 @@ export function openEngine({
         signal,
       );
     },
-    clusters: (query, signal) => {
-      const whole = { ...clustersDefaults, ...query };
-      const { of } = whole;
-      if (of !== undefined) {
-        return holder.consistently(
-          { whole: wholeGraphOnly.clusters },
-          (loaded) => subjectsOf(store, loaded, { ...whole, of }),
-          signal,
-        );
-      }
-      return holder.consistently(
+    clusters: (query, signal) =>
+      holder.consistently(
         { whole: wholeGraphOnly.clusters },
-        (loaded) =>
-          clusterings.get(
-            loaded.version,
-            JSON.stringify(whole),
-            (abandoned) => clusterNext(loaded, whole, abandoned),
-            signal,
-          ),
+        (loaded) => clusters(loaded, { ...clustersDefaults, ...query }, signal),
         signal,
-      );
-    },
+      ),
     lists: () => store.lists(),
     compareLists: (query) => compareLists(store, { limit: 20, ...query }),
     bibliography: (list) => library?.bibliography(list) ?? null,

@@ -1,5 +1,6 @@
 /** Finds the papers that carry a topic, in whatever spelling. */
 import { findName, isFirstName, type NameIndex, papersOfName, writtenName } from './name-index.ts';
+import { mostCited } from './ranked-papers.ts';
 
 export interface CarriedTopic {
   /** In the spelling that most papers have. */
@@ -19,7 +20,7 @@ interface PapersWithTopics {
 }
 
 /** Papers that stand for a topic at most. A topic of OpenAlex may have hundreds of thousands. */
-export const mostOfTopic = 1000;
+export const mostOfTopic = 300;
 
 /** Undefined when no paper carries it. */
 export function carriedTopic({ topics, ids, citationCount }: PapersWithTopics, text: string): CarriedTopic | undefined {
@@ -27,14 +28,10 @@ export function carriedTopic({ topics, ids, citationCount }: PapersWithTopics, t
   const spellings = findName(topics, text).sort((a, b) => size(b) - size(a));
   if (spellings.length === 0) return undefined;
   const all = spellings.map((name) => papersOfName(topics, name)).reduce(union);
-  const least = all.map(citationCount).sort().at(-mostOfTopic) ?? 0;
-  const papers = Array.from(all.filter((paper) => citationCount(paper) >= least))
-    .sort((a, b) => citationCount(b) - citationCount(a) || (ids[a]! < ids[b]! ? -1 : 1))
-    .slice(0, mostOfTopic);
   return {
     name: writtenName(topics, spellings[0]!),
     total: all.length,
-    papers,
+    papers: mostCited(all, mostOfTopic, citationCount, (paper) => ids[paper]!),
     isMainOf: (paper) => spellings.some((name) => isFirstName(topics, paper, name)),
   };
 }

@@ -69,7 +69,8 @@ function votes(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pap
     }
     const { papers, weights } = scores;
     for (let i = 0; i < papers.length; i++) {
-      weights[papers[i]!]! /= (citationOffsets[papers[i]! + 1]! - citationOffsets[papers[i]!]!) ** 0.25;
+      // The fourth root: `**` takes ten times as long.
+      weights[papers[i]!]! /= Math.sqrt(Math.sqrt(citationOffsets[papers[i]! + 1]! - citationOffsets[papers[i]!]!));
     }
     for (const [citing, vote] of strongest) scores.add(citing, vote);
     return scores.heaviest(graph, listLength);

@@ -10,7 +10,10 @@ export interface Likenesses {
   readonly weights: Float64Array;
 }
 
-type Feature = readonly [feature: number, weight: number];
+interface Features {
+  readonly numbers: number[];
+  readonly weights: number[];
+}
 
 /** With more papers than this, each keeps its nearest only. */
 const allPairsUpTo = 1000;
@@ -19,12 +22,12 @@ const nearest = 20;
 export class PaperVectors {
   readonly count: number;
   /** By paper: features with weights. Features are numbered over all groups. */
-  readonly rows: Feature[][];
+  readonly rows: Features[];
   featureCount = 0;
 
   constructor(count: number) {
     this.count = count;
-    this.rows = Array.from({ length: count }, () => []);
+    this.rows = Array.from({ length: count }, () => ({ numbers: [], weights: [] }));
   }
 
   /**
@@ -34,37 +37,48 @@ export class PaperVectors {
    * @param group.of tells each feature of a paper with its weight; one that comes again adds up
    */
   add(share: number, group: FeatureGroup): void {
-    const { features, of, discount = () => 1 } = group;
-    const sums = new Float64Array(features);
-    const having = new Uint32Array(features);
-    const summed = this.rows.map((_, at) => {
-      const own: number[] = [];
-      of(at, (feature, weight) => {
-        if (sums[feature] === 0) own.push(feature);
-        sums[feature]! += weight;
-      });
-      return own.map((feature): Feature => {
-        const weight = sums[feature]!;
-        sums[feature] = 0;
-        having[feature]!++;
-        return [feature, weight];
-      });
-    });
-    const rarities = Float64Array.from(having, (papers, feature) =>
-      papers === 0 ? 0 : Math.log((this.count + 1) / papers) * discount(feature),
-    );
-    summed.forEach((own, at) => {
-      const length = Math.sqrt(own.reduce((sum, [feature, weight]) => sum + (weight * rarities[feature]!) ** 2, 0));
-      if (length === 0) return;
-      for (const [feature, weight] of own) {
+    const { summed, features, having } = sumsOf(group, this.count);
+    const { discount = () => 1 } = group;
+    const rarities = features.map((feature, at) => Math.log((this.count + 1) / having[at]!) * discount(feature));
+    summed.forEach(({ numbers, weights }, at) => {
+      const length = Math.sqrt(numbers.reduce((sum, number, i) => sum + (weights[i]! * rarities[number]!) ** 2, 0));
+      const row = this.rows[at]!;
+      numbers.forEach((number, i) => {
         // A feature of one paper alone links it with nobody.
-        if (having[feature] === 1) continue;
-        const weighted = (Math.sqrt(share) * weight * rarities[feature]!) / length;
-        this.rows[at]!.push([this.featureCount + feature, weighted]);
-      }
+        if (length === 0 || having[number] === 1) return;
+        row.numbers.push(this.featureCount + number);
+        row.weights.push((Math.sqrt(share) * weights[i]! * rarities[number]!) / length);
+      });
     });
-    this.featureCount += features;
+    this.featureCount += features.length;
   }
+}
+
+/** Sums up the features of each paper. Numbers them as they come, since few of a large graph's features occur at all. */
+function sumsOf(group: FeatureGroup, papers: number) {
+  /** One more than the number; 0: none yet. */
+  const numberOf = new Uint32Array(group.features);
+  const [features, having, sums]: [number[], number[], number[]] = [[], [], []];
+  const summed = Array.from({ length: papers }, (_, at): Features => {
+    const numbers: number[] = [];
+    group.of(at, (feature, weight) => {
+      if (numberOf[feature] === 0) {
+        numberOf[feature] = features.push(feature);
+        having.push(0);
+        sums.push(0);
+      }
+      const number = numberOf[feature]! - 1;
+      if (sums[number] === 0) numbers.push(number);
+      sums[number]! += weight;
+    });
+    const weights = numbers.map((number) => sums[number]!);
+    for (const number of numbers) {
+      sums[number] = 0;
+      having[number]!++;
+    }
+    return { numbers, weights };
+  });
+  return { summed, features, having };
 }
 
 export interface FeatureGroup {
@@ -87,24 +101,26 @@ class Holders {
 
   constructor({ rows, featureCount }: PaperVectors) {
     this.#starts = new Uint32Array(featureCount + 1);
-    for (const features of rows) for (const [feature] of features) this.#starts[feature + 1]!++;
+    for (const { numbers } of rows) for (const feature of numbers) this.#starts[feature + 1]!++;
     for (let feature = 0; feature < featureCount; feature++) this.#starts[feature + 1]! += this.#starts[feature]!;
     this.#ends = this.#starts.slice();
     this.#papers = new Uint32Array(this.#starts[featureCount]!);
     this.#weights = new Float64Array(this.#papers.length);
   }
 
-  add(paper: number, features: readonly Feature[]): void {
-    for (const [feature, weight] of features) {
-      const end = this.#ends[feature]!++;
+  add(paper: number, { numbers, weights }: Features): void {
+    for (let i = 0; i < numbers.length; i++) {
+      const end = this.#ends[numbers[i]!]!++;
       this.#papers[end] = paper;
-      this.#weights[end] = weight;
+      this.#weights[end] = weights[i]!;
     }
   }
 
   /** Adds to `sums` how much each paper that is in shares with these features. */
-  addShared(features: readonly Feature[], sums: Float64Array): void {
-    for (const [feature, weight] of features) {
+  addShared({ numbers, weights }: Features, sums: Float64Array): void {
+    for (let i = 0; i < numbers.length; i++) {
+      const feature = numbers[i]!;
+      const weight = weights[i]!;
       for (let at = this.#starts[feature]!; at < this.#ends[feature]!; at++) {
         sums[this.#papers[at]!]! += weight * this.#weights[at]!;
       }

@@ -66,3 +66,22 @@ function sink(graph: CitationGraph, scores: Float64Array, heap: number[], from: 
   }
   heap[at] = paper;
 }
+
+/** The `limit` most cited of some items, the most cited first; ties by id. Sorts only those that can be among them. */
+export function mostCited(
+  items: Uint32Array,
+  limit: number,
+  citationsOf: (item: number) => number,
+  idOf: (item: number) => string,
+): number[] {
+  const order = (a: number, b: number) => citationsOf(b) - citationsOf(a) || (idOf(a) < idOf(b) ? -1 : 1);
+  let best: number[] = [];
+  let last: number | undefined;
+  for (let i = 0; i < items.length; i++) {
+    if (last !== undefined && order(items[i]!, last) > 0) continue;
+    if (best.push(items[i]!) < 2 * limit) continue;
+    best = best.sort(order).slice(0, limit);
+    last = best.at(-1);
+  }
+  return best.sort(order).slice(0, limit);
+}

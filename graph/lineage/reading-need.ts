@@ -8,12 +8,14 @@
 import { type CitationGraph, timesCited, unknownYear } from './citation-graph.ts';
 import type { CitationStrength } from './citation-strength.ts';
 import { rowOf, walkRows } from './walk-rows.ts';
-import { type WeightSums, withSums } from './weighted-papers.ts';
+import { type PaperWeight, type WeightSums, withSums } from './weighted-papers.ts';
 
 const steps = 3;
 const perStep = 0.5;
 /** Parcels of need smaller than this are dropped: they would reach most of the graph and change nothing. */
 const smallestParcel = 5e-4;
+/** Papers that each part of the need keeps: a famous paper is cited beside a hundred thousand others. */
+const mostNeeded = 1000;
 
 const weightOfKind = {
   'builds-on': 3,
@@ -76,23 +78,26 @@ export function leanOn(
   known: ReadonlySet<number> = new Set(),
 ): Map<number, number> {
   const rows = walkRows(graph, 'references', 'lineage');
-  const lean = new Map<number, number>();
-  let level = new Map([[goal, 1]]);
-  for (let step = 0; step < steps; step++) {
-    const next = new Map<number, number>();
-    for (const [citing, share] of level) {
-      const references = share < smallestParcel || known.has(citing) ? new Uint32Array() : rowOf(rows, citing);
-      const strengths = Array.from(references, (cited) => leanStrength(strength, citing, cited));
-      const all = strengths.reduce((sum, each) => sum + each, 0);
-      references.forEach((cited, at) => {
-        const parcel = (perStep * share * strengths[at]!) / all;
-        next.set(cited, (next.get(cited) ?? 0) + parcel);
+  const handDown = (citing: number, share: number, next: WeightSums) => {
+    const references = Array.from(rowOf(rows, citing));
+    const strengths = references.map((cited) => leanStrength(strength, citing, cited));
+    const all = strengths.reduce((sum, each) => sum + each, 0);
+    for (let at = 0; at < references.length; at++) next.add(references[at]!, (perStep * share * strengths[at]!) / all);
+  };
+  return withSums(graph, (lean) => {
+    const level: PaperWeight[] = [[goal, 1]];
+    for (let step = 0; step < steps; step++) {
+      withSums(graph, (next) => {
+        for (const [citing, share] of level.splice(0)) if (!known.has(citing)) handDown(citing, share, next);
+        for (const paper of next.papers) {
+          const share = next.weights[paper]!;
+          lean.add(paper, share);
+          if (share >= smallestParcel) level.push([paper, share]);
+        }
       });
     }
-    for (const [paper, parcel] of next) lean.set(paper, (lean.get(paper) ?? 0) + parcel);
-    level = next;
-  }
-  return lean;
+    return new Map(lean.heaviest(graph, mostNeeded));
+  });
 }
 
 /** Papers not younger than the goal that are cited with it, by Salton's cosine. */
@@ -106,12 +111,12 @@ function citedBeside(graph: CitationGraph, goal: number): Map<number, number> {
         if (cited < goal) together.add(cited, 1);
       }
     }
-    const beside = new Map<number, number>();
-    for (const paper of together.papers) {
-      const count = together.weights[paper]!;
-      if (count > 1) beside.set(paper, count / Math.sqrt(timesCited(graph, goal) * timesCited(graph, paper)));
+    const { papers, weights } = together;
+    for (let i = 0; i < papers.length; i++) {
+      const count = weights[papers[i]!]!;
+      weights[papers[i]!] = count > 1 ? count / Math.sqrt(timesCited(graph, goal) * timesCited(graph, papers[i]!)) : 0;
     }
-    return beside;
+    return new Map(together.heaviest(graph, mostNeeded).filter(([, cosine]) => cosine > 0));
   });
 }
 

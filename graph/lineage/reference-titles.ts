@@ -4,15 +4,17 @@
  */
 import type { TitleWords } from './title-words.ts';
 
-/** How many references have each word: all zero between calls. */
-let idle = new Uint32Array();
+/** By word: twice the references that have it, plus one if the paper itself has it. All zero between calls. */
+let counts = new Uint32Array();
+/** Of 0, 1, 2 … */
+const logarithms: number[] = [];
 
 export class ReferenceTitles {
   readonly #titles: TitleWords;
   readonly #references: Uint32Array;
   readonly #own: Uint32Array;
   /** By place in `references`; made when two titles share a word, which most do not. */
-  #likenesses: Float64Array | undefined;
+  #likenesses: readonly number[] | undefined;
 
   constructor(titles: TitleWords, paper: number, references: Uint32Array) {
     const { offsets, targets } = titles.ofPaper;
@@ -33,45 +35,44 @@ export class ReferenceTitles {
     return this.#likenesses[place]!;
   }
 
-  #compare(): Float64Array {
-    const { rarities } = this.#titles;
+  #compare(): number[] {
+    const {
+      rarities,
+      ofPaper: { offsets, targets },
+    } = this.#titles;
     const references = this.#references;
-    const { words, ends } = this.#gatherWords();
-    if (idle.length < rarities.length) idle = new Uint32Array(rarities.length);
-    const counts = idle;
-    for (let i = 0; i < words.length; i++) counts[words[i]!]!++;
-    const weightOf = (word: number): number =>
-      (rarities[word]! * Math.log((references.length + 2) / (counts[word]! + 1))) ** 2;
-    let own = 0;
-    for (let i = 0; i < this.#own.length; i++) own += weightOf(this.#own[i]!);
-    const likenesses = new Float64Array(references.length);
-    for (let place = 0, start = 0; place < references.length; start = ends[place++]!) {
-      const end = ends[place]!;
+    if (counts.length < rarities.length) counts = new Uint32Array(rarities.length);
+    while (logarithms.length < references.length + 3) logarithms.push(Math.log(logarithms.length));
+    this.#count(1);
+    const weightOf = (word: number): number => {
+      const weight = rarities[word]! * (logarithms[references.length + 2]! - logarithms[(counts[word]! >>> 1) + 1]!);
+      return weight * weight;
+    };
+    const own = this.#own.reduce((sum, word) => sum + weightOf(word), 0);
+    const likenesses: number[] = [];
+    for (let place = 0; place < references.length; place++) {
+      const start = offsets[references[place]!]!;
+      const end = offsets[references[place]! + 1]!;
       let shared = 0;
-      for (let i = start; i < end; i++) if (has(this.#own, words[i]!)) shared += weightOf(words[i]!);
-      if (shared === 0) continue;
+      for (let e = start; e < end; e++) if (counts[targets[e]!]! & 1) shared += weightOf(targets[e]!);
       let all = 0;
-      for (let i = start; i < end; i++) all += weightOf(words[i]!);
-      likenesses[place] = shared / Math.sqrt(own * all);
+      for (let e = start; e < end && shared > 0; e++) all += weightOf(targets[e]!);
+      likenesses.push(shared === 0 ? 0 : shared / Math.sqrt(own * all));
     }
-    for (let i = 0; i < words.length; i++) counts[words[i]!] = 0;
+    this.#count(-1);
     return likenesses;
   }
 
-  /** The words of all references, one after the other, and where those of each end. */
-  #gatherWords(): { readonly words: Uint32Array; readonly ends: Uint32Array } {
+  /** Adds the words of all titles to `counts`, or takes them out again. */
+  #count(sign: 1 | -1): void {
     const { offsets, targets } = this.#titles.ofPaper;
-    const ends = new Uint32Array(this.#references.length);
-    let size = 0;
-    for (let place = 0; place < ends.length; place++) {
-      const paper = this.#references[place]!;
-      ends[place] = size += offsets[paper + 1]! - offsets[paper]!;
+    const references = this.#references;
+    const table = counts;
+    for (let i = 0; i < this.#own.length; i++) table[this.#own[i]!]! += sign;
+    for (let place = 0; place < references.length; place++) {
+      const end = offsets[references[place]! + 1]!;
+      for (let e = offsets[references[place]!]!; e < end; e++) table[targets[e]!]! += 2 * sign;
     }
-    const words = new Uint32Array(size);
-    for (let place = 0, at = 0; place < ends.length; place++) {
-      for (let e = offsets[this.#references[place]!]!; at < ends[place]!; e++) words[at++] = targets[e]!;
-    }
-    return { words, ends };
   }
 }
 

@@ -3,6 +3,7 @@
  * reached through one of 1990 is shown in an answer "since 2000".
  */
 import { type CitationGraph, unknownYear } from './citation-graph.ts';
+import { mostCited } from './ranked-papers.ts';
 import type { Traversal } from './traversal.ts';
 
 export interface ShownOptions {
@@ -75,14 +76,16 @@ function nearestAndMostCited(
   if (limit <= 0) return [];
   const depth = depths[passing[limit - 1]!]!;
   const start = passing.findIndex((place) => depths[place] === depth);
-  const level = passing.subarray(start).filter((place) => depths[place] === depth);
-  const citations = (place: number): number => citationCount(papers[place]!);
-  const room = limit - start;
-  const least = Uint32Array.from(level, citations).sort()[level.length - room]!;
-  const above = level.filter((place) => citations(place) > least);
-  const ties = Array.from(level.filter((place) => citations(place) === least));
-  ties.sort((a, b) => compareIds(graph, papers[a]!, papers[b]!));
-  return [...passing.subarray(0, start), ...above, ...ties.slice(0, room - above.length)];
+  let end = limit;
+  while (end < passing.length && depths[passing[end]!] === depth) end++;
+  const citations = (place: number) => citationCount(papers[place]!);
+  const chosen = mostCited(
+    passing.subarray(start, end),
+    limit - start,
+    citations,
+    (place) => graph.ids[papers[place]!]!,
+  );
+  return [...passing.subarray(0, start), ...chosen];
 }
 
 function compareIds(graph: CitationGraph, a: number, b: number): number {

@@ -3,7 +3,7 @@ import type { CitationGraph } from './citation-graph.ts';
 import { completeList } from './complete-list.ts';
 import type { SimilarPaper } from './similar-papers.ts';
 import type { WordIndex } from './title-words.ts';
-import { normalized, type PaperWeight } from './weighted-papers.ts';
+import { normalized, type PaperWeight, withSums } from './weighted-papers.ts';
 
 /** Best first; none of the given ones is among them. A score is a share of the best one's. */
 export function similarToSeveral(
@@ -18,12 +18,20 @@ export function similarToSeveral(
   const referencesOf = (paper: number) =>
     referenceTargets.subarray(referenceOffsets[paper]!, referenceOffsets[paper + 1]!);
   const citersOf = (paper: number) => citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
-  const citers = new Set([...known].flatMap((paper) => [...citersOf(paper)]));
-  const references = new Set([...known].flatMap((paper) => [...referencesOf(paper)]));
-  return found.slice(0, limit).map(([paper, score]) => ({
+  const best = found.slice(0, limit);
+  const sharedIn = (rowOf: (paper: number) => Uint32Array) =>
+    withSums(graph, (ofGiven) => {
+      for (const paper of known) {
+        const row = rowOf(paper);
+        for (let i = 0; i < row.length; i++) ofGiven.add(row[i]!, 1);
+      }
+      return best.map(([paper]) => rowOf(paper).reduce((sum, other) => sum + Math.sign(ofGiven.weights[other]!), 0));
+    });
+  const [citers, references] = [sharedIn(citersOf), sharedIn(referencesOf)];
+  return best.map(([paper, score], at) => ({
     paper,
-    score: score / found[0]![1],
-    coCitations: citersOf(paper).filter((citing) => citers.has(citing)).length,
-    sharedReferences: referencesOf(paper).filter((cited) => references.has(cited)).length,
+    score: score / best[0]![1],
+    coCitations: citers[at]!,
+    sharedReferences: references[at]!,
   }));
 }

@@ -21,6 +21,8 @@ export interface SubjectOptions {
 
 /** What each kind of likeness counts; chosen on surveys, where more weight on words agrees better with the authors' sections. */
 const shares = { citers: 0.7, references: 0.7, words: 0.6, wordsAround: 1, topics: 0.5 } as const;
+/** Citing papers whose words count for a paper: the earliest. */
+const mostAround = 200;
 const usualResolution = 1.2;
 /** Subjects smaller than this, or than this part of all, join the nearest. */
 const smallest = 4;
@@ -94,7 +96,7 @@ function vectorsOf(
     of: (at, tell) => {
       tellWords(papers[at]!, 2, tell);
       for (const other of referencesOf(papers[at]!)) tellWords(other, 0.2, tell);
-      for (const other of citersOf(papers[at]!)) tellWords(other, 0.2, tell);
+      for (const other of citersOf(papers[at]!).subarray(0, mostAround)) tellWords(other, 0.2, tell);
     },
   });
   const carried = papers.map((paper) => namesOfPaper(topics, paper));

@@ -28,7 +28,8 @@ export interface WordIndex extends TitleWords {
 export function titleWords(titles: readonly (string | null)[]): TitleWords {
   const numberOf = new Map<string, number>();
   return collected(titles.length, numberOf, (paper, words) => {
-    for (const word of distinctWords(titles[paper] ?? '')) words.push(numberIn(numberOf, word));
+    const title = titles[paper];
+    if (title) for (const word of distinctWords(title)) words.push(numberIn(numberOf, word));
   });
 }
 

@@ -26,6 +26,12 @@ const unspacedScripts = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/
  * without spaces, become words of one character each.
  */
 export function fold(text: string): string {
+  if (isAscii(text))
+    return text
+      .toLowerCase()
+      .replace(/['`]/g, '')
+      .replace(/[^a-z0-9]+/g, ' ')
+      .trim();
   return foldLetters(text)
     .replace(/['’‘`´]/g, '')
     .replace(unspacedScripts, ' $& ')

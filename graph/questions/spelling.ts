@@ -36,7 +36,7 @@ export function isMisspelt(word: string, right: string): boolean {
 export function typingErrors(word: string, right: string): number | null {
   const allowed = allowedErrors(right.length);
   if (word === right) return 0;
-  const errors = Math.abs(word.length - right.length) > allowed ? allowed + 1 : distance(word, right);
+  const errors = Math.abs(word.length - right.length) > allowed ? allowed + 1 : distance(word, right, allowed);
   return errors <= allowed ? errors : null;
 }
 
@@ -44,8 +44,8 @@ export function allowedErrors(letters: number): number {
   return letters < 4 ? 0 : letters < 8 ? 1 : 2;
 }
 
-/** Optimal string alignment: Levenshtein's distance in which swapping two neighbours costs one. */
-function distance(a: string, b: string): number {
+/** Optimal string alignment: Levenshtein's distance in which swapping two neighbours costs one. Gives up above `most`. */
+function distance(a: string, b: string, most: number): number {
   let [beforeLast, last] = [[] as number[], Array.from({ length: b.length + 1 }, (_, at) => at)];
   for (let i = 1; i <= a.length; i++) {
     const row = [i];
@@ -55,6 +55,7 @@ function distance(a: string, b: string): number {
       const cheapest = Math.min(last[j]! + 1, row[j - 1]! + 1, last[j - 1]! + same);
       row.push(isSwap ? Math.min(cheapest, beforeLast[j - 2]! + 1) : cheapest);
     }
+    if (Math.min(...row) > most) return most + 1;
     [beforeLast, last] = [last, row];
   }
   return last[b.length]!;

@@ -65,7 +65,7 @@ describe('a question whose client has left', () => {
   it('for subjects is ended: after 60 of them a family tree is answered, and the next question for subjects too', async () => {
     const work: AbortSignal[] = [];
     const { address, abandon, logged } = await listen({
-      clusterElsewhere: (query, _citations, signal) => {
+      clusterElsewhere: (query, signal) => {
         if (query.seed === 1000) return null;
         work.push(signal);
         return untilAborted(signal);

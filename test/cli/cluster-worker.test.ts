@@ -7,7 +7,7 @@ import { readConfig } from '../../server/config.ts';
 import { smallGraph } from '../unit/graph/engine/small-graph.ts';
 
 interface Worker {
-  cluster(query: object, citations: number, signal: AbortSignal): Promise<ClustersAnswer> | null;
+  cluster(query: object, signal: AbortSignal): Promise<ClustersAnswer> | null;
   close(): Promise<void>;
 }
 
@@ -34,7 +34,7 @@ describe('the thread that finds clusters', () => {
   it('gives what the engine finds by itself', async () => {
     const home = await homeWithGraph();
     const query = { ...clustersDefaults, smallest: 1 };
-    const found = await (await workerOn(home)).cluster(query, 4, signal);
+    const found = await (await workerOn(home)).cluster(query, signal);
     const engine = openEngine({ store: await openStore(join(home, 'stemma.db')) });
     onTestFinished(() => engine.close());
     expect(found).toEqual(await engine.clusters(query));
@@ -44,21 +44,20 @@ describe('the thread that finds clusters', () => {
   it('says that it failed where there is no graph', async () => {
     const home = mkdtempSync(join(tmpdir(), 'stemma-worker-'));
     onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-    await expect((await workerOn(home)).cluster(clustersDefaults, 4, signal)).rejects.toThrow();
+    await expect((await workerOn(home)).cluster(clustersDefaults, signal)).rejects.toThrow();
   });
 
   it('ends when nobody waits for its answer any more', async () => {
     const worker = await workerOn(await homeWithGraph());
     const client = new AbortController();
-    const answer = worker.cluster(clustersDefaults, 4, client.signal);
+    const answer = worker.cluster(clustersDefaults, client.signal);
     client.abort();
     await expect(answer).rejects.toThrow(/ended/);
   });
 
-  it('is not started for a graph too large to be held twice, nor after the end', async () => {
+  it('is not started after the end', async () => {
     const worker = await workerOn(await homeWithGraph());
-    expect(worker.cluster(clustersDefaults, 50_000_000, signal)).toBeNull();
     await worker.close();
-    expect(worker.cluster(clustersDefaults, 4, signal)).toBeNull();
+    expect(worker.cluster(clustersDefaults, signal)).toBeNull();
   });
 });

@@ -188,11 +188,14 @@ export class GraphNames implements Names {
   /** Names that the text is with a typing error or two. A word that the graph knows is none. */
   async #misspelt(words: readonly string[]): Promise<readonly Meaning[]> {
     const near: { readonly name: string; readonly errors: number }[] = [];
-    const areKnown = await Promise.all(words.map((word) => this.#isWord(word)));
+    const areKnown = await Promise.all(words.map((word) => this.#index.hasWord(word)));
     if (!areKnown.includes(false)) return [];
-    for (const name of this.#things.near(words)) {
+    for (const name of this.#things.near(words, areKnown[0]!)) {
+      if (words.some((word, at) => areKnown[at] && word !== name[at])) continue;
       const errors = errorsIn(words, name);
-      if (errors === null || errors.some((count, at) => count > 0 && areKnown[at])) continue;
+      if (errors === null) continue;
+      const changed = words.filter((_, at) => errors[at]! > 0);
+      if ((await Promise.all(changed.map((word) => this.#isWord(word)))).includes(true)) continue;
       near.push({ name: name.join(' '), errors: errors.reduce((sum, each) => sum + each, 0) });
     }
     const fewest = Math.min(...near.map(({ errors }) => errors));
@@ -216,9 +219,7 @@ export class GraphNames implements Names {
   async #isWord(word: string): Promise<boolean> {
     const known = this.#words.get(word);
     if (known !== undefined) return known;
-    const isWord =
-      (await this.#index.hasWord(word)) ||
-      (await this.#store.searchCandidates([word], { mode: 'all', limit: 1 })).length > 0;
+    const isWord = (await this.#store.searchCandidates([word], { mode: 'all', limit: 1 })).length > 0;
     this.#words.set(word, isWord);
     return isWord;
   }

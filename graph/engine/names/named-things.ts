@@ -124,10 +124,10 @@ export class NamedThings {
   }
 
   /** Candidates for what some misspelt words mean: names of as many words, folded. */
-  near(words: readonly string[]): readonly (readonly string[])[] {
+  near(words: readonly string[], isFirstRight: boolean): readonly (readonly string[])[] {
     const { shortNames, beginnings, topics } = this.#papers;
     // The right word may be two letters longer.
-    const errors = allowedErrors(words[0]!.length + 2);
+    const errors = isFirstRight ? 0 : allowedErrors(words[0]!.length + 2);
     const ofPapers = [shortNames, beginnings, topics].flatMap((index) => namesNear(index, words.join(' '), errors));
     const names = [...new Set([...ofPapers, ...this.#otherNames])].map((name) => name.split(' '));
     return names.filter(({ length }) => length === words.length);

@@ -4,14 +4,17 @@ import { paperFlags } from '../../lineage/citation-graph.ts';
 import { clusterLabels } from '../../lineage/cluster-labels.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { completenessOf } from '../completeness.ts';
-import { dividedGraph } from '../divided-graph.ts';
-import { type LoadedGraph, StaleGraphError } from '../loaded-graph.ts';
+import { dividedGraph, mostCitedOf, mostDivided } from '../divided-graph.ts';
+import type { LoadedGraph } from '../loaded-graph.ts';
 import { NumberedPapers } from '../numbered-papers.ts';
 import { subjectNames } from '../subject-names.ts';
 import { subjectParts, withPapers } from '../subject-parts.ts';
+import { listedPapers } from './field.ts';
 
 /** Named of each subject. */
 const keyPapers = 6;
+/** Of each subject of a whole field, beside the papers of reading lists. */
+const mostMembers = 500;
 
 export async function clustersOf(
   store: GraphStore,
@@ -19,15 +22,17 @@ export async function clustersOf(
   query: ClustersQuery,
 ): Promise<ClustersAnswer> {
   const { graph } = loaded;
-  const titles = await titlesByNumber(store, loaded);
   const facts = await loaded.facts([]);
   const { best, meanAri, between } = dividedGraph(graph, facts, query);
-  const labels = clusterLabels(graph, best.clusterOf, best.clusterCount, titles, { papers: keyPapers });
+  const named = await namedMembers(store, loaded);
+  const everyRecorded = membersOf(loaded, best, false);
+  const [recorded, stubs] = [everyRecorded.map(named), membersOf(loaded, best, true).map(named)];
+  const among = [...recorded, ...stubs].flat().sort((a, b) => a - b);
+  const titles = await titlesOf(store, loaded, among);
+  const labels = clusterLabels(graph, best.clusterOf, best.clusterCount, titles, { papers: keyPapers, among });
   const shown = Array.from(best.sizes.keys()).filter((number) => best.sizes[number]! >= query.smallest);
-  const stubs = query.stubs ? membersOf(loaded, best, true) : [];
   const unsure = new Set(between);
-  const recorded = membersOf(loaded, best, false);
-  const members = recorded.map((papers, number) => [...papers, ...(stubs[number] ?? [])]);
+  const members = recorded.map((papers, number) => [...papers, ...(query.stubs ? stubs[number]! : [])]);
   const all = recorded.flat();
   const termsOf = (number: number) => {
     const names = subjectNames(facts, recorded[number]!, all);
@@ -46,7 +51,7 @@ export async function clustersOf(
     (number): Cluster => ({
       number,
       size: best.sizes[number]!,
-      recorded: recorded[number]!.length,
+      recorded: everyRecorded[number]!.length,
       terms: termsOf(number),
       parts: withPapers(partsOf.get(number)!, papers),
       keyPapers: labels[number]!.papers.map((paper) => papers.paper(paper)),
@@ -66,15 +71,28 @@ export async function clustersOf(
   };
 }
 
-/** @throws StaleGraphError when the store holds other papers than the arrays by now */
-async function titlesByNumber(store: GraphStore, { graph, numberOf }: LoadedGraph): Promise<(string | null)[]> {
+/** Chooses the papers that the answer names of a subject: all, or of a whole field the most cited and those of reading lists. */
+async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(papers: number[]) => number[]> {
+  if (loaded.graph.paperCount <= mostDivided) return (papers) => papers;
+  const listed = await listedPapers(store, loaded);
+  return (papers) => {
+    const cited = new Set(mostCitedOf(loaded.graph, papers, mostMembers));
+    return papers.filter((paper) => cited.has(paper) || listed.has(paper));
+  };
+}
+
+/** By paper number; null for all other papers. */
+async function titlesOf(
+  store: GraphStore,
+  { graph }: LoadedGraph,
+  papers: readonly number[],
+): Promise<(string | null)[]> {
   const titles = new Array<string | null>(graph.paperCount).fill(null);
-  for await (const batch of store.allPapers()) {
-    for (const { id, title } of batch) {
-      const number = numberOf.get(id);
-      if (number === undefined) throw new StaleGraphError(id);
-      titles[number] = title;
-    }
+  const atOnce = 2000;
+  for (let start = 0; start < papers.length; start += atOnce) {
+    const part = papers.slice(start, start + atOnce);
+    const stored = await store.papers(part.map((paper) => graph.ids[paper]!));
+    for (const paper of part) titles[paper] = stored.get(graph.ids[paper]!)?.title ?? null;
   }
   return titles;
 }

@@ -66,7 +66,7 @@ async function numbersOf(store: GraphStore, { numberOf }: LoadedGraph, ids: read
   return papers.flatMap(({ id }) => numberOf.get(id) ?? []);
 }
 
-async function listedPapers(store: GraphStore, { numberOf }: LoadedGraph): Promise<Set<number>> {
+export async function listedPapers(store: GraphStore, { numberOf }: LoadedGraph): Promise<Set<number>> {
   const listed = new Set<number>();
   for (const { id } of await store.lists()) {
     const ids = (await store.list(id))?.entries.flatMap(({ papers }) => papers) ?? [];

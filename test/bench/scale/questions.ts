@@ -70,5 +70,6 @@ export const aboutAll: Readonly<Record<string, Ask>> = {
 
 /** These have no goal: dividing papers into subjects compares each with each. */
 export const dividing: Readonly<Record<string, Ask>> = {
+  'subjects of all': (engine) => engine.clusters({ stubs: true }),
   'subjects of a topic': (engine, { topics }, at) => engine.clusters({ of: topic(nth(topics, at)) }),
 };

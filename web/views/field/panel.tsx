@@ -1,4 +1,5 @@
 /** The subjects of the field with their key papers, and the ways to everything as a list. */
+
 import { labelOf } from '../../../graph/model/paper-label.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { Heading } from '../../panels/heading.tsx';
@@ -6,6 +7,7 @@ import { count } from '../../panels/paper-words.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
+import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
 import { listOf } from '../list/question.ts';
 import type { FieldQuestion } from './question.ts';
@@ -30,7 +32,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
                 aria-hidden="true"
               />
               <b>{clusterName(cluster)}</b>
-              <span class="muted">{cluster.recorded}</span>
+              <span class="muted">{printNumber(cluster.recorded)}</span>
               <span class="subject-papers muted">{cluster.keyPapers.map(labelOf).join(', ')}</span>
             </button>
           </li>

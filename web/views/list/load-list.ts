@@ -29,6 +29,8 @@ interface PaperGroups {
   readonly readingList: ListWithEntries | null;
   /** What a study plan can be asked for; only of a subject. */
   readonly topic: string | null;
+  /** Papers of a subject that is too large to be listed whole. */
+  readonly total?: number | undefined;
 }
 
 export type ListAnswer = Answer & PaperGroups;
@@ -37,9 +39,9 @@ const nothingElse = { systems: [], system: null, readingList: null, topic: null 
 
 export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Promise<PaperGroups> {
   if (of === 'everything') {
-    const { papers } = await api.field(mostPapers, abort);
+    const { papers, truncated } = await api.field(mostPapers, abort);
     const all = papers.map(({ paper }) => paper).sort((a, b) => b.counts.citations - a.counts.citations);
-    return { name: 'All papers', groups: [group(all)], ...nothingElse };
+    return { name: 'All papers', groups: [group(all)], ...nothingElse, total: truncated?.total };
   }
   if (of === 'read') {
     const ids = [...(await api.papersRead(abort)).keys()];
@@ -58,7 +60,13 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
   const cluster = (await api.clusters(abort)).find(({ number }) => number === of.subject);
   if (cluster === undefined) return { name: 'This subject is gone', groups: [], ...nothingElse };
   const papers = await api.papers(keyPapersFirst(cluster), abort);
-  return { name: clusterName(cluster), groups: [group(papers)], ...nothingElse, topic: cluster.terms[0] ?? null };
+  return {
+    name: clusterName(cluster),
+    groups: [group(papers)],
+    ...nothingElse,
+    topic: cluster.terms[0] ?? null,
+    total: cluster.recorded,
+  };
 }
 
 function besideEachOther({ first, second, shared, onlyFirst, onlySecond, neither }: ComparedLists): PaperGroups {

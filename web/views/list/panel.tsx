@@ -7,6 +7,7 @@ import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { SystemItself, SystemList } from '../../panels/system-list.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
 import { useExplorer } from '../../state/context.ts';
+import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
 import { planOf } from '../plan/question.ts';
 import type { ListAnswer } from './load-list.ts';
@@ -14,7 +15,7 @@ import type { ListQuestion } from './question.ts';
 
 export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>) {
   const { actions } = useExplorer();
-  const { name, groups, systems, system, readingList, topic } = answer;
+  const { name, groups, systems, system, readingList, topic, total = 0 } = answer;
   const papers = groups.reduce((sum, group) => sum + group.papers.length, 0);
   return (
     <>
@@ -36,7 +37,10 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
       )}
       {readingList === null && papers > 0 && (
         <p class="answer-size muted">
-          {count(papers, 'paper')}. <SelectAll />
+          {total > papers
+            ? `The ${printNumber(papers)} most cited of ${count(total, 'paper')}`
+            : count(papers, 'paper')}
+          . <SelectAll />
         </p>
       )}
       {readingList === null &&

@@ -8,16 +8,16 @@ async function clustersWith(clusterElsewhere: NonNullable<EngineOptions['cluster
 }
 
 describe('clusters that another thread finds', () => {
-  it('are asked for with the whole query and the size of the graph, and given as they come', async () => {
+  it('are asked for with the whole query, and given as they come', async () => {
     const asked: unknown[] = [];
     const here = await clustersWith(() => null);
     const found = { ...here, quality: 0.123 };
-    const answer = await clustersWith(async (query, citations) => {
-      asked.push([query, citations]);
+    const answer = await clustersWith(async (query) => {
+      asked.push(query);
       return found;
     });
     expect(answer).toBe(found);
-    expect(asked).toEqual([[here.query, smallGraph.citations!.length]]);
+    expect(asked).toEqual([here.query]);
   });
 
   it('are found here when that thread fails, as if it had never been asked', async () => {

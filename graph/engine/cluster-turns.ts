@@ -1,0 +1,36 @@
+/** Divides papers into subjects one question at a time, on another thread where there is one, and keeps the answers. */
+import PQueue from 'p-queue';
+import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
+import type { GraphStore } from '../store/graph-store.ts';
+import { mostDivided } from './divided-graph.ts';
+import type { EngineOptions } from './engine.ts';
+import type { LoadedGraph } from './loaded-graph.ts';
+import { clustersOf } from './queries/clusters.ts';
+import { subjectsOf } from './queries/subjects-of.ts';
+import { VersionCache } from './version-cache.ts';
+
+/** @param saveSnapshots lets the other thread open the graph without reading the whole store */
+export function clusterTurns(
+  store: GraphStore,
+  elsewhere: EngineOptions['clusterElsewhere'],
+  saveSnapshots: () => Promise<void>,
+) {
+  const [ofGraph, ofSubjects] = [new VersionCache<ClustersAnswer>(8), new VersionCache<ClustersAnswer>(8)];
+  const turns = new PQueue({ concurrency: 1 });
+  return (loaded: LoadedGraph, query: ClustersQuery, left: AbortSignal | undefined): Promise<ClustersAnswer> => {
+    const { of } = query;
+    const here = () =>
+      of === undefined ? clustersOf(store, loaded, query) : subjectsOf(store, loaded, { ...query, of });
+    // Starting a thread would take longer.
+    if (of !== undefined && loaded.graph.paperCount <= mostDivided) return here();
+    const divide = async (signal: AbortSignal) => {
+      if (elsewhere !== undefined) await saveSnapshots();
+      signal.throwIfAborted();
+      const answer = await elsewhere?.(query, signal)?.catch(() => undefined);
+      signal.throwIfAborted();
+      return answer ?? here();
+    };
+    const inTurn = (signal: AbortSignal) => turns.add(() => divide(signal), { signal });
+    return (of === undefined ? ofGraph : ofSubjects).get(loaded.version, JSON.stringify(query), inTurn, left);
+  };
+}

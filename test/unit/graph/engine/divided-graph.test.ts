@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { dividedGraph, mostDivided } from '../../../../graph/engine/divided-graph.ts';
+import { collectedFacts, toFacts } from '../../../../graph/engine/load-facts.ts';
+import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
+import { randomNumbers } from '../../../bench/data/copying-model.ts';
+
+it('finds the subjects that were planted in a whole field, also for papers that nobody cites', () => {
+  const [subjects, random] = [5, randomNumbers(1)];
+  const referenceOf = (paper: number) => {
+    const subject = random() < 0.9 ? paper % subjects : Math.floor(subjects * random());
+    return subjects * Math.floor((paper / subjects) * random() ** 2) + subject;
+  };
+  const { graph } = buildGraph(
+    Array.from({ length: mostDivided + subjects }, (_, handle) => ({
+      ...{ handle, id: String(handle).padStart(6, '0'), year: 1970 + Math.floor(handle / 1000) },
+      ...{ publishedOn: null, stub: false, references: Array.from({ length: 6 }, () => referenceOf(handle)) },
+    })),
+  );
+  const facts = toFacts(graph, collectedFacts(graph, new Map(), [], []));
+  const { clusterOf } = dividedGraph(graph, facts, { resolution: 1, seed: 1, runs: 1 }).best;
+  const planted = (paper: number) => Number(graph.ids[paper]) % subjects;
+  const found = Array.from({ length: subjects }, (_, at) => clusterOf[graph.ids.indexOf(`00000${at}`)]);
+  expect(new Set(found).size).toBe(subjects);
+  const right = clusterOf.filter((cluster, paper) => cluster === found[planted(paper)]);
+  expect(right.length / graph.paperCount).toBeGreaterThan(0.97);
+});
