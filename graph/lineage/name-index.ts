@@ -108,10 +108,19 @@ export function nameKey(name: string): string {
 export function findName(index: NameIndex, text: string): number[] {
   const key = nameKey(text);
   if (key === '') return [];
-  return [key, `${key}s`].filter((form) => nameKey(form) === key).flatMap((form) => withFoldedForm(index, form));
+  return [key, `${key}s`]
+    .filter((form) => nameKey(form) === key)
+    .flatMap((form) => namesFrom(index, form, (folded) => folded === form));
 }
 
-function withFoldedForm(index: NameIndex, folded: string): number[] {
+/** The numbers of the names that join the text with something else: "gossip and membership" for "gossip". */
+export function findFirstHalf(index: NameIndex, text: string): number[] {
+  const beginning = `${fold(text)} and `;
+  return namesFrom(index, beginning, (folded) => folded.startsWith(beginning));
+}
+
+/** The names from `folded` on in their order, as long as they fit. */
+function namesFrom(index: NameIndex, folded: string, fits: (folded: string) => boolean): number[] {
   const count = index.shapes.length;
   let [low, high] = [0, count];
   while (low < high) {
@@ -120,7 +129,7 @@ function withFoldedForm(index: NameIndex, folded: string): number[] {
     else high = middle;
   }
   const names: number[] = [];
-  for (; low < count && lineOf(index, low)[0] === folded; low++) names.push(low);
+  for (; low < count && fits(lineOf(index, low)[0]); low++) names.push(low);
   return names;
 }
 

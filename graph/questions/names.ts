@@ -14,6 +14,8 @@ export interface Meaning {
   readonly isFromWords?: true;
 }
 
+export type Lookup = (text: string) => Promise<readonly Meaning[]>;
+
 export interface Names {
   /** Names that people gave to papers, topics, sections and systems: quick, exact ones only. */
   named(text: string): Promise<readonly Meaning[]>;

@@ -2,12 +2,14 @@
 import type { Question } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
 import { buildQuestion } from './build-question.ts';
-import { type Meaning, type Names, nameVariants } from './names.ts';
+import { cuedQuestions } from './cues.ts';
+import { type Lookup, type Names, nameVariants } from './names.ts';
+import { mostWords } from './read-question.ts';
 import type { Ask, Reading } from './reading.ts';
 import { wordsOf } from './sentence.ts';
+import { type Spotted, spotNames } from './spot-names.ts';
 
 const most = 5;
-const longestName = 6;
 
 export interface Nearest {
   readonly why: string;
@@ -17,13 +19,13 @@ export interface Nearest {
 export async function nearestQuestions(
   text: string,
   readings: readonly Reading[],
-  lookup: (name: string) => Promise<readonly Meaning[]>,
+  lookup: Lookup,
   names: Names,
 ): Promise<Nearest> {
   // The grammar understood the question, so the name is what is unknown.
   const meant = readings.find(({ bare, of, and }) => bare !== true && of !== undefined && and === undefined);
-  const found = await namesIn(text, lookup);
-  if (found.length > 0) {
+  const found = await spotNames(wordsOf(text).slice(0, mostWords), lookup);
+  if (found.names.length > 0) {
     return { why: 'This question is not one that Stemma knows.', nearest: questionsAbout(found, meant) };
   }
   const name = [...nameVariants(meant?.of ?? text)].at(-1)?.text ?? '';
@@ -36,28 +38,10 @@ export async function nearestQuestions(
   return { why, nearest: [...nearest, { ask: 'subjects' }] };
 }
 
-/** The longest names that stand in the text, from left to right, two at most. */
-async function namesIn(text: string, lookup: (name: string) => Promise<readonly Meaning[]>): Promise<Meaning[]> {
-  const words = wordsOf(text).slice(0, 40);
-  const found: Meaning[] = [];
-  for (let start = 0; start < words.length && found.length < 2; start++) {
-    for (let end = Math.min(words.length, start + longestName); end > start; end--) {
-      const name = words
-        .slice(start, end)
-        .map((word) => word.text)
-        .join(' ');
-      const [meaning] = await lookup(name.replace(/[,;:.?!]+$/, ''));
-      if (meaning === undefined) continue;
-      found.push(meaning);
-      start = end - 1;
-      break;
-    }
-  }
-  return found;
-}
-
-function questionsAbout([of, and]: readonly Meaning[], meant: Reading | undefined): Question[] {
+function questionsAbout({ names, runs }: Spotted, meant: Reading | undefined): Question[] {
+  const [of, and] = names.map(({ meaning }) => meaning);
   const asks: readonly Ask[] = [
+    ...cuedQuestions(runs).map(({ ask }) => ask),
     'compare',
     'path',
     meant?.ask ?? 'paper',

@@ -78,7 +78,7 @@ const rows: readonly Row[] = [
   { words: '(?:directly|direct|immediate|immediately|first generation)', read: () => ({ depth: 1 }) },
 
   {
-    words: `(?:limit(?:ed)?(?: to)?|max(?:imum)?|at most|no more than|not more than|only|up to|just|about) ${number}(?: ${papers})?`,
+    words: `(?:limit(?:ed)?(?: to)?|max(?:imum)?|at most|no more than|not more than|only|up to|just|about) ${number}(?! ?(?:h|hrs?|hours?|weeks?|weekends?|months?)(?: |$))(?: ${papers})?`,
     read: ([a]) => ({ limit: toNumber(a!) }),
   },
   { words: `(?:the )?top ?${number}(?= ${papers}| |$)`, read: ([a]) => ({ limit: toNumber(a!) }) },
@@ -118,11 +118,19 @@ const rows: readonly Row[] = [
     words: `(?:and )?(?:in|for|over|within|during|with|of|i have|having|lasting)? ?(?:only |about |the next |a period of |the course of )?${number} ?months?(?: long)?`,
     read: ([a]) => ({ weeks: Math.round((toNumber(a!) * 52) / 12) }),
   },
+  {
+    words: '(?:(?:in|for|over) )?(?:(?:a|one|the|this) )?(weekend|semester)(?: long)?',
+    read: ([a]) => ({ weeks: a === 'weekend' ? 1 : 14 }),
+  },
 
   {
     words:
       '(?:and |but )?(?:given that |if |as )?(?<!(?:should|must|do|did|can|could|need|have|what|which) )i (?:already )?(?:know|have read|ve read|already read|have already read|ve already read|understand|am familiar with|m familiar with) (NAME)(?: already)?',
-    read: (_, { names }) => ({ known: names[0]!.split(/\s*,\s*(?:and\s+)?|\s+and\s+/) }),
+    read: (_, { names }) => ({ known: listed(names[0]!) }),
+  },
+  {
+    words: '(?:and |but )?(?:(?:and|but) skip|skipping|(?:assume i |assuming i |already )(?:know|read)) (NAME)',
+    read: (_, { names }) => ({ known: listed(names[0]!) }),
   },
   {
     words: '(?:that (?:were|was) )?(?:written |authored |published )?by (NAME)',
@@ -173,6 +181,10 @@ function find(pattern: RegExp, words: readonly Word[]) {
       ? ''
       : nameOf(words.slice(wordAt(words, named[0]) ?? start, wordAt(words, named[1] + 1) ?? end));
   return { start, end, name, groups: match.slice(1).filter((group): group is string => group !== undefined) };
+}
+
+function listed(names: string): string[] {
+  return names.replace(/\s+already$/i, '').split(/\s*,\s*(?:and\s+)?|\s+and\s+/);
 }
 
 function years(a: number, b: number): Qualifiers {

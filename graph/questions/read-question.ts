@@ -2,12 +2,12 @@
 import { matchPattern, type Span } from './match-pattern.ts';
 import { grammar, type Rule, timed, withoutName } from './patterns.ts';
 import { takeQualifiers } from './qualifiers.ts';
-import { type Qualifiers, qualifiersOf, type Reading } from './reading.ts';
+import { type Ask, type Qualifiers, qualifiersOf, type Reading } from './reading.ts';
 import { nameOf, Sentence, type Word, wordsOf } from './sentence.ts';
 import { withoutWrapping } from './wrapping.ts';
 
 /** A question is a sentence; a longer text can only be a title. */
-const mostWords = 40;
+export const mostWords = 40;
 
 export interface ReadOptions {
   /** For "in the last five years". */
@@ -32,7 +32,7 @@ export function readQuestion(text: string, { thisYear }: ReadOptions): readonly 
   });
 }
 
-function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
+export function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
   const sentence = new Sentence(words);
   const name = (span: Span | undefined) => (span === undefined ? undefined : nameOf(words.slice(...span)));
   const fits = (rule: Rule) =>
@@ -41,7 +41,7 @@ function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
       if (of === '' || and === '' || by === '') return [];
       return [
         {
-          ask: rule.ask === 'prerequisites' && isPersonal(qualifiers) ? 'plan' : rule.ask,
+          ask: personalAsk(rule.ask, qualifiers),
           ...(of === undefined ? {} : { of }),
           ...(and === undefined ? {} : { and }),
           ...(rule.kinds === undefined ? {} : { kinds: rule.kinds }),
@@ -65,15 +65,15 @@ function bareName(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
 }
 
 /** What to read for somebody who says what they know, or how much time they have, is a plan. */
-function isPersonal(qualifiers: Qualifiers): boolean {
-  return qualifiers.known !== undefined || hasTime(qualifiers);
+export function personalAsk(ask: Ask, qualifiers: Qualifiers): Ask {
+  return ask === 'prerequisites' && (qualifiers.known !== undefined || hasTime(qualifiers)) ? 'plan' : ask;
 }
 
-function hasTime({ weeks, hours }: Qualifiers): boolean {
+export function hasTime({ weeks, hours }: Qualifiers): boolean {
   return weeks !== undefined || hours !== undefined;
 }
 
 /** A question that does not take one of its qualifiers would be answered as if nobody had said it. */
-function isComplete({ ask, qualifiers }: Reading): boolean {
+export function isComplete({ ask, qualifiers }: Reading): boolean {
   return Object.keys(qualifiers).every((name) => (qualifiersOf[ask] as readonly string[]).includes(name));
 }

@@ -43,6 +43,8 @@ export function wordsOf(text: string): Word[] {
     // An apostrophe that ends a plural, and the arrow of "Paxos -> Raft".
     .replace(/(\p{L})'s(?=\s|$|[,.?!])/gu, "$1 's")
     .replace(/(?:[-=]+>|→|⇒)/g, ' to ')
+    .replace(/^(\S+)-(?:like|style) (?:papers|work|research|results)\b/i, 'papers like $1')
+    .replace(/\b(pre|post)-(?=\d{4}\b)/gi, (_, side: string) => (side.length === 3 ? 'before ' : 'after '))
     .matchAll(/"([^"]+)"|([^\s"]+)/g);
   return [...parts].flatMap(([, inQuotes, plain]): Word[] => {
     if (inQuotes !== undefined) return fold(inQuotes) === '' ? [] : [{ text: inQuotes.trim(), folded: quoted }];

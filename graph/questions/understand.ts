@@ -1,13 +1,14 @@
 /**
  * From a text to one typed question. The grammar offers readings, the names decide: a reading holds only if every name in it
- * means something, so no word of a question is ever passed over.
+ * means something, so no word of the question itself is passed over.
  */
 import type { Question, SubjectKind } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
 import { fold } from '../model/folding.ts';
 import { buildQuestion, type Resolved } from './build-question.ts';
-import { type Meaning, type Names, nameVariants } from './names.ts';
+import { type Lookup, type Meaning, type Names, nameVariants } from './names.ts';
 import { nearestQuestions } from './nearest-questions.ts';
+import { readFreely } from './read-freely.ts';
 import { type ReadOptions, readQuestion } from './read-question.ts';
 import type { Ask, Reading } from './reading.ts';
 import { isKnownWord, wordsOf } from './sentence.ts';
@@ -27,8 +28,6 @@ const nearlyAsLikely = 1;
 /** Ways to read one text whose names are looked up thoroughly. */
 const mostLookups = 40;
 
-type Lookup = (text: string) => Promise<readonly Meaning[]>;
-
 export async function understand(text: string, names: Names, options: ReadOptions): Promise<Understanding> {
   const quick = remembered(async (name) => {
     const meanings = await names.named(name);
@@ -38,18 +37,26 @@ export async function understand(text: string, names: Names, options: ReadOption
   const thorough = remembered((name) => (isAllGrammar(name) ? quick(name) : names.meanings(name)));
   const exactly: Lookup = async (name) => (await thorough(name)).filter(({ isExact }) => isExact);
   const nearly: Lookup = async (name) => (reversing.test(fold(name)) ? exactly(name) : thorough(name));
-  // A title may look like a question.
-  const titles = await exactly(text.trim());
-  if (titles.length > 0)
-    return chosen(titles.map((of) => ({ question: { ask: 'paper', of: of.subject }, weight: of.weight })));
   const readings = readQuestion(text, options);
+  // A title may look like a question. "Paxos vs Raft" is the name of a paper too, and the comparison is meant.
+  const titles = (await exactly(text.trim())).map(
+    ({ subject, weight }): Weighed => ({ question: { ask: 'paper', of: subject }, weight }),
+  );
+  if (titles.length > 0) {
+    const [compared] = (/ (?:vs|versus) /.test(fold(text)) && (await first(readings, quick, names))) || [];
+    if (compared?.question.ask !== 'compare') return chosen(titles);
+    return { is: 'understood', question: compared.question, also: titles.map(({ question }) => question) };
+  }
   const some = readings.slice(0, mostLookups);
   const found = (await first(readings, quick, names)) ?? (await first(some, exactly, names));
   if (found !== null) return chosen(found);
   const corrected = correctSpelling(text);
   const others = corrected === null ? [] : readQuestion(corrected, options).slice(0, mostLookups);
   const near =
-    (await first(others, exactly, names)) ?? (await first(some, nearly, names)) ?? (await first(others, nearly, names));
+    (await first(others, exactly, names)) ??
+    (await first(some, nearly, names)) ??
+    (await first(others, nearly, names)) ??
+    (await first((await readFreely(text, quick, options)).slice(0, mostLookups), nearly, names));
   return near === null
     ? { is: 'not-understood', ...(await nearestQuestions(text, [...readings, ...others], quick, names)) }
     : chosen(near);

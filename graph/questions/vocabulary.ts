@@ -22,7 +22,7 @@ export const vocabulary = {
 
   // Small words.
   filler: `the, a, an, this, these, really, actually, mainly, mostly, also, so? far, already, today, nowadays, currently,
-    later, newer, older, earlier, subsequent, subsequently, afterwards, then, now, ever, just, only, else, other, others,
+    later, newer, older, earlier, prior, previous, eventually, originally, subsequent, subsequently, afterwards, then, now, ever, just, only, else, other, others,
     more, further, first, there, exactly, overall,
     most/very? important/influential/famous/relevant/interesting/popular/cited/known/notable/significant/prominent/essential/central/leading,
     main, major, key, good, best, classic, seminal, original, different, whole, entire, complete, historical, intellectual, theoretical, scientific,
@@ -68,7 +68,7 @@ export const vocabulary = {
     inspire~/influence~/motivate~/shape~/trigger~/spawn~/enable~/inform~/affect~/impact~/guide~ by/from/through,
     take/takes/took/taken its? idea~/inspiration/much/thing~? from, owe~ something/much? to, go/goes/went back to/on`,
   // "A influenced B": A is the older one.
-  influences: `influence~ on?, inspire~, motivate~, shape~, affect~, impact~ on?, enable~, spawn~, precede~, trigger~, inform~, change~,
+  influences: `influence~ on?, inspire~, motivate~, shape~, affect~, impact~ on?, enable~, spawn~, precede~, trigger~, spark~ off, kick~ off, inform~, change~,
     lead/leads/led/leading up? to, contribute~ to, give/gives/gave/given rise/birth to, pave~ the way for/to,
     evolve~/turn~/develop~/grow~/grew/go/goes/went/flow~ to/into, become/becomes/became,
     extend~/continue~/generalize~/refine~/succeed~/supersede~/replace~/follow~/adapt~/reuse~ by,
@@ -79,6 +79,7 @@ export const vocabulary = {
   // After "on what is X …".
   based: `base~, build~, built, found~, inspire~, influence~, derive~, descend~, come, comes, came, rely~, depend~, rest~, stand~,
     motivate~, originate~, stem~, draw~`,
+  developed: 'evolve~/develop~/progress~/extended/improved over_time/over_the_years/since?',
   cites: 'cite~, reference~, refer~ to, mention~, quote~',
   citedBy: 'cited/referenced/mentioned/quoted by/in/from',
   uses: `use~, make/makes/made/making use of, employ~, implement~, adopt~, run~ on?, apply~, deploy~, built with/around, powered by`,

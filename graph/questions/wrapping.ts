@@ -9,7 +9,7 @@ const isOpening = phrasesOf(`
   can/may i see/get/have/find/ask/know, help me to?,
   tell/show/give/list/find/get/name/display/draw/recommend/suggest/make/create/build/write/search/fetch/print/prepare/propose/see to? me/us? for? please?,
   i/we want/would_like/would_love/need/wish/try/am_trying/have to? know/see/find/find_out/hear/ask/get/have/look_at/look_for,
-  i/we am/are? looking/look/searching/search for?, i/we am/are? interested_in/curious_about/wondering/wondering_about/wonder,
+  i/we am/are? looking/look/searching/search for?, i/we am/are? interested_in/curious_about/curious/wondering/wondering_about/wonder,
   i/we want/would_like/need, do you know/have, is/are there, have you got, i have a question, what/how about, any idea,
   the/a/an? list/overview of, explain to? me?,
   i am new/a_beginner/a_student/a_novice here?,
@@ -18,7 +18,7 @@ const isOpening = phrasesOf(`
 const isClosing = phrasesOf(`
   please, pls, plz, thanks, thanks/thank_you very_much? in_advance?, thx, ty, cheers, merci, danke, for me, if possible, exactly, anyway, right, ok,
   in/of this/the/your graph/field/collection/data/database, in short, briefly, shortly, at all, so far, up_to/until/till now, to date,
-  or so/something, do you know, can you tell me?, i wonder,
+  and why, or so/something, do you know, can you tell me?, i wonder,
   that? are/is the? most? cited/important/influential/popular/relevant/famous/best`);
 
 /** "Tell me" opens a question, "tell me about" is one. */

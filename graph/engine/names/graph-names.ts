@@ -52,6 +52,8 @@ export class GraphNames implements Names {
     const papers = await this.#papersWith(words);
     const found = [...(await this.#byWords(text, papers)), ...(await this.#byAuthor(words, papers))];
     if (found.some(({ isExact }) => isExact)) return sorted(found);
+    const whole = this.#things.topicWithHalf(text);
+    if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
     // Words that several titles have are a topic rather than one of these papers.
     const topic = found.length === 0 ? [] : await this.#asTopic(text, papers);
     if (topic.length > 0 || found.length > 0) return sorted(topic.length > 0 ? topic : found);

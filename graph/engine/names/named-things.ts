@@ -5,7 +5,15 @@
 
 import type { SubjectKind } from '../../answers/question.ts';
 import { carriedTopic } from '../../lineage/carried-topic.ts';
-import { findName, isFirstName, nameKey, namesNear, papersOfName, writtenName } from '../../lineage/name-index.ts';
+import {
+  findFirstHalf,
+  findName,
+  isFirstName,
+  nameKey,
+  namesNear,
+  papersOfName,
+  writtenName,
+} from '../../lineage/name-index.ts';
 import { fold } from '../../model/folding.ts';
 import type { System } from '../../model/system.ts';
 import { allowedErrors } from '../../questions/spelling.ts';
@@ -121,6 +129,12 @@ export class NamedThings {
     const { name, total, papers, isMainOf } = topic;
     const weight = papers.some(isMainOf) ? nameWeights.topic : nameWeights.keyword;
     return [{ kind: 'topic', name, total, weight, papers: papers.map((paper) => this.#papers.ids[paper]!) }];
+  }
+
+  /** The one topic whose name is the text, "and", and something else. */
+  topicWithHalf(text: string): string | undefined {
+    const [name, another] = findFirstHalf(this.#papers.topics, text);
+    return name === undefined || another !== undefined ? undefined : writtenName(this.#papers.topics, name);
   }
 
   /** Candidates for what some misspelt words mean: names of as many words, folded. */
