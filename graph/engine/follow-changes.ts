@@ -41,6 +41,7 @@ export async function followChanges(store: GraphStore, held: HeldGraph): Promise
     citations: [...references, ...citations],
   });
   const { graph, order } = buildFromTopology(topology);
+  if (await isEditedByHand(store, graph)) return null;
   const numberOf = paperNumbers(graph.ids);
   const followFacts = async (known: KnownPapers): Promise<KnownPapers> => {
     // Those of a paper that was joined with another lead to that one now, though nothing else of the citing papers changed.
@@ -54,6 +55,13 @@ export async function followChanges(store: GraphStore, held: HeldGraph): Promise
     });
   };
   return { graph, numberOf, followFacts };
+}
+
+/** What people add or delete in Neo4j Browser is in no note, but shows in the counts. */
+async function isEditedByHand(store: GraphStore, { paperCount, citationCount }: CitationGraph): Promise<boolean> {
+  if (store.kind !== 'neo4j') return false;
+  const { papers, citations } = await store.size();
+  return papers !== paperCount || citations !== citationCount;
 }
 
 function renumbering(

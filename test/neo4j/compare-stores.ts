@@ -30,7 +30,8 @@ export async function compareStores(papers: number): Promise<void> {
     const files = await writeGraph(papers, home);
     const env = { STEMMA_HOME: home, STEMMA_NEO4J_USER: server.user, STEMMA_NEO4J_PASSWORD: server.password };
     await measured('SQLite: the bundled field', ['ingest', '--bundled'], env);
-    for (const state of ['just started', 'filled before']) {
+    // Java compiles the server while it works: that is most of what the first rounds cost.
+    for (const state of ['just started', 'filled once', 'filled twice', 'filled three times']) {
       await measured(`Neo4j: the bundled field, on a server ${state}`, ['copy', server.url], env, server);
       await empty(server);
     }

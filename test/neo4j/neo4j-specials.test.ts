@@ -1,7 +1,8 @@
 /** What is Neo4j's own: the shape that people see in the Browser, what is said when a server cannot be used, versions. */
 import { createServer } from 'node:net';
 import { Neo4jError } from 'neo4j-driver';
-import { afterAll, beforeEach, describe, expect, inject, it } from 'vitest';
+import { afterAll, beforeEach, describe, expect, inject, it, vi } from 'vitest';
+import { openEngine } from '../../graph/engine/open-engine.ts';
 import { isStemmaError, StemmaError } from '../../graph/model/errors.ts';
 import { refuseOldServer } from '../../graph/store/neo4j/connection.ts';
 import { toStoreError } from '../../graph/store/neo4j/errors.ts';
@@ -280,5 +281,22 @@ describe('the version of a server', () => {
 
   it.each(['Neo4j/5.6.0', 'Neo4j/5.26.22', 'Neo4j/2025.09.0', 'Another/1.0'])('is taken: %s', (agent) => {
     expect(() => refuseOldServer(agent, 'bolt://example.org')).not.toThrow();
+  });
+});
+
+describe('an engine that holds the graph', () => {
+  it('reads only the papers that changed, and everything after an edit by hand', async () => {
+    await withStore(async (store) => {
+      await store.apply({ papers: [storedPaper('a')] });
+      const engine = openEngine({ store });
+      await engine.warmUp();
+      const readWhole = vi.spyOn(store, 'topology');
+      await store.apply({ papers: [storedPaper('b')], citations: [{ citing: 'b', cited: 'a', sources: ['test'] }] });
+      expect(await engine.warmUp()).toEqual({ papers: 2, citations: 1 });
+      expect(readWhole).not.toHaveBeenCalled();
+      await rows("MATCH (a:Paper {id: 'a'}) CREATE (:Paper {id: 'mine'})-[:CITES]->(a)");
+      await store.apply({ papers: [storedPaper('c')] });
+      expect(await engine.warmUp()).toEqual({ papers: 4, citations: 2 });
+    });
   });
 });

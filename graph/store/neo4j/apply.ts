@@ -4,15 +4,12 @@
  */
 import type { ManagedTransaction } from 'neo4j-driver';
 import type { ApplyResult, GraphChanges } from '../graph-store.ts';
+import { noteChange } from './recent-changes.ts';
 import { removeCitationsOf, writeCitations } from './write-citations.ts';
 import { nameInLines, removeLists, writeLists } from './write-lists.ts';
 import { movePapers, removePapers, writeAliases, writePapers } from './write-papers.ts';
 import { linkSystems, writeSystems } from './write-systems.ts';
 import { Writing } from './writing.ts';
-
-const cypher = {
-  countChange: 'MATCH (s:Stemma) SET s.version = s.version + 1 RETURN s.version AS version',
-};
 
 export const setOrigin = 'MATCH (s:Stemma) SET s.library = $library, s.change = toInteger($change)';
 
@@ -54,6 +51,6 @@ export async function applyChanges(
     isFilling,
     papers: { ...papers, removed: removedPapers + cleared.papers },
     citations: { ...citations, removed: citations.removed + removedCitations + cleared.citations },
-    version: writing.changed ? (await writing.run(cypher.countChange))[0]!.get('version') : version,
+    version: writing.changed ? await noteChange(writing, changes) : version,
   };
 }

@@ -2,6 +2,7 @@
  * The graph in a Neo4j server: for shared use, and to explore it with other tools. Keeps the promises of `graph-store.ts`; the
  * shape that people see in Neo4j Browser is described in `graph/README.md`.
  */
+
 import { int, type Record as Row } from 'neo4j-driver';
 import type { Citation, NeighbourDirection } from '../../model/citation.ts';
 import type { StoredPaper } from '../../model/paper.ts';
@@ -28,6 +29,7 @@ import { isMissingIndex } from './errors.ts';
 import { compareCodePoints, cutExpansion, distinct, stepsToCitations } from './expansion.ts';
 import { decodeCitation, decodePaper, number, type Properties, text, toCitation } from './properties.ts';
 import { cypher } from './questions.ts';
+import { changedSince, recentChanges } from './recent-changes.ts';
 import { dropLookUps, makeLookUps, prepareSchema, removeNodes } from './schema.ts';
 import { textQueries } from './search.ts';
 import { drawAllAuthors } from './write-authors.ts';
@@ -90,7 +92,10 @@ class Neo4jStore implements GraphStore {
   /** Not in the transaction of the other changes. The origin goes first, so that what is left when this stops is filled again. */
   async #clear(): Promise<Pick<StoreStats, 'papers' | 'citations'>> {
     const size = await this.size();
-    await this.#connection.write((transaction) => transaction.run(cypher.forgetOrigin));
+    // Counted now: a run that is killed later would leave no sign that papers went.
+    await this.#connection.write((transaction) =>
+      transaction.run(cypher.forgetOrigin, { steps: Math.sign(size.papers) }),
+    );
     if ((await this.#rows(cypher.isEmpty))[0]!.get('isEmpty')) return size;
     await dropLookUps(this.#connection);
     await removeNodes(this.#connection);
@@ -101,9 +106,8 @@ class Neo4jStore implements GraphStore {
     return (await this.#connection.readNewest(cypher.state))[0]?.get('version') ?? 0;
   }
 
-  /** A server keeps no such notes. */
-  async changedSince(): Promise<null> {
-    return null;
+  async changedSince(version: number): Promise<readonly string[] | null> {
+    return changedSince((await this.#connection.readNewest(recentChanges))[0], version);
   }
 
   async origin(): Promise<GraphOrigin | null> {

@@ -27,7 +27,8 @@ function citationsWhere(condition: string): string {
 export const cypher = {
   state: 'MATCH (s:Stemma) RETURN s.version AS version, s.library AS library, s.change AS change',
   isEmpty: 'RETURN NOT EXISTS { MATCH (n) WHERE NOT n:Stemma } AS isEmpty',
-  forgetOrigin: 'MATCH (s:Stemma) REMOVE s.library, s.change',
+  forgetOrigin:
+    'MATCH (s:Stemma) REMOVE s.library, s.change, s.changedUpTo SET s.version = s.version + toInteger($steps)',
   stats: `RETURN COUNT { (:Paper) } AS papers, COUNT { (:Paper {status: 'stub'}) } AS stubs,
     COUNT { ()-[:CITES]->() } AS citations, COUNT { (:ReadingList) } AS lists`,
   size: 'RETURN COUNT { (:Paper) } AS papers, COUNT { ()-[:CITES]->() } AS citations',

@@ -1,6 +1,7 @@
 /** Which papers the last transactions were about, so that whoever holds the graph reads only these anew. */
 import type { Connection } from '../../sqlite/connection.ts';
 import { idList } from '../../sqlite/documents.ts';
+import { changedPapers } from '../changed-papers.ts';
 import type { GraphChanges } from '../graph-store.ts';
 
 /** A transaction about more papers says so little that reading everything is as fast. */
@@ -9,7 +10,7 @@ const transactionsKept = 500;
 
 /** @param version that the transaction has led to */
 export function noteChange(connection: Connection, version: number, changes: GraphChanges): void {
-  const papers = papersOf(changes);
+  const papers = changedPapers(changes);
   if (changes.clear === true || papers.size > mostPapers) {
     connection.run('DELETE FROM recent_changes');
     return;
@@ -23,15 +24,4 @@ export function readChangedSince(connection: Connection, version: number, now: n
   const rows = connection.all<[string]>('SELECT papers FROM recent_changes WHERE version > ?', [version]);
   if (rows.length !== now - version) return null;
   return [...new Set(rows.flatMap(([papers]) => JSON.parse(papers) as string[]))];
-}
-
-/** Those that it writes, moves or removes, and those whose references it gives. */
-function papersOf({ moves = [], removePapers = [], papers = [], whole = [], citations = [] }: GraphChanges) {
-  return new Set([
-    ...moves.flatMap(({ from, to }) => [from, to]),
-    ...removePapers,
-    ...papers.map(({ id }) => id),
-    ...whole,
-    ...citations.map(({ citing }) => citing),
-  ]);
 }

@@ -57,14 +57,14 @@ export function lifecycleContract(use: Current): void {
     expect(await store.version()).toBe(last);
   });
 
-  it('names the papers that changed since a version, or says that it does not know', async () => {
+  it('names the papers that changed since a version, and does not know after the graph was cleared', async () => {
     const { store } = use();
     const { version } = await store.apply(everything);
     expect(await store.changedSince(version)).toSatisfy((papers) => papers === null || papers.length === 0);
     await store.apply({ papers: [storedPaper('c')], citations: [citation('c', 'b')] });
     await store.apply({ moves: [{ from: 'b', to: 'd' }], removePapers: ['a'] });
     const changed = await store.changedSince(version);
-    if (changed !== null) expect([...changed].sort()).toEqual(['a', 'b', 'c', 'd']);
+    expect([...changed!].sort()).toEqual(['a', 'b', 'c', 'd']);
     await store.apply({ clear: true, papers: [storedPaper('e')] });
     expect(await store.changedSince(version)).toBeNull();
   });
