@@ -44,14 +44,16 @@ export async function restoreLibrary(path: string, file: string, now: Date): Pro
   try {
     copyDatabase(file, copy);
     openLibrary({ path: copy, create: false }).close();
-    return await library.replaceBy(copy, () => {
+    const keepFormer = () => {
       const before = library.size();
-      const isEmpty = before.works + before.lists === 0;
+      const isEmpty = library.papers.count() + before.lists === 0;
       const formerFile = isEmpty ? null : formerName(path, now);
       // Nobody else can write now, so that this is all that is about to be replaced.
       if (formerFile !== null) backUpLibrary(path, formerFile);
       return { before, formerFile };
-    });
+    };
+    // An import refers to rows by their numbers from one transaction to the next.
+    return await library.alone('importing', () => library.replaceBy(copy, keepFormer));
   } finally {
     library.close();
     for (const ending of ['', '-wal', '-shm']) rmSync(`${copy}${ending}`, { force: true });

@@ -88,7 +88,7 @@ export async function followLibrary(
   else await run.follow(changes);
   // What was noted meanwhile stays for the next time.
   if (isOther || origin?.change !== now.change) await graph.apply({ origin: now });
-  library.notes.forget(now.change);
+  await library.transaction(async ({ notes }) => notes.forget(now.change));
   return run.counts;
 }
 

@@ -53,7 +53,8 @@ export async function importGraph(
   const { name, slice, onProgress } = options;
   const files = await Promise.all(paths.map((path) => openFile(path, options)));
   const { outside, untitled, ...report } = await stores.library.alone('importing', async () => {
-    const staged = new StagedGraph(`${stores.library.location}.import`);
+    // A small import in between must not undo hours of reading a snapshot.
+    const staged = new StagedGraph(`${stores.library.location}.${slice === undefined ? 'import' : 'slice'}`);
     let stored: Required<ImportReport> | undefined;
     try {
       await stageFiles(staged, files, options);

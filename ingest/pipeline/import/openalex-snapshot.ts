@@ -92,7 +92,7 @@ interface Work {
 type Named = { readonly display_name?: string | null } | null;
 
 function chooser({ near, topics, venues, from, to }: WantedWorks): (number: number, work: Work) => boolean {
-  const [hasTopic, hasVenue] = [namedBy(topics), namedBy(venues)];
+  const [hasTopic, hasVenue] = [namedBy(topics?.map((topic) => `${nameKey(topic)}s?`)), namedBy(venues?.map(fold))];
   return (number, { publication_year: year, primary_topic: topic, keywords, primary_location: place }) => {
     if (near !== undefined && !near.has(number)) return false;
     if (from !== undefined && (year == null || year < from)) return false;
@@ -101,9 +101,10 @@ function chooser({ near, topics, venues, from, to }: WantedWorks): (number: numb
   };
 }
 
+/** @param phrases regular expressions for folded text */
 function namedBy(phrases: readonly string[] | undefined): (named: readonly (Named | undefined)[]) => boolean {
   if (phrases === undefined) return () => true;
-  const pattern = new RegExp(` (?:${phrases.map(nameKey).join('|')})s? `);
+  const pattern = new RegExp(` (?:${phrases.join('|')}) `);
   return (named) =>
     named.some((one) => typeof one?.display_name === 'string' && pattern.test(` ${fold(one.display_name)} `));
 }

@@ -29,16 +29,20 @@ export async function storeStaged(
   onProgress: (papers: number, citations: number) => void,
 ): Promise<Required<ImportReport>> {
   const run = new ImportRun(name, staged.count('papers'));
+  const followsEach = stores.graph.kind === 'sqlite';
   const write = async (batch: (library: Library) => readonly string[]) => {
     await stores.library.transaction(async (library) => library.notes.note({ papers: batch(library) }));
-    // Neo4j follows at the end: it takes everything at once several times faster.
-    if (stores.graph.kind === 'sqlite') await followIfThere(stores);
+    if (followsEach) await followIfThere(stores);
     onProgress(run.counts.papers, run.counts.citations);
     // The driver frees the memory of its answers only between turns of the event loop.
     await setImmediate();
   };
-  for (const papers of staged.papers()) await write((library) => run.writePapers(library, papers));
-  for (const links of staged.links()) await write((library) => run.writeLinks(library, links));
+  const writeAll = async () => {
+    for (const papers of staged.papers()) await write((library) => run.writePapers(library, papers));
+    for (const links of staged.links()) await write((library) => run.writeLinks(library, links));
+  };
+  // Neo4j takes everything at once several times faster, so nobody lets it follow before the end.
+  await (followsEach ? writeAll() : stores.library.alone('following', writeAll));
   const { repeated, untitled } = staged.leftOut();
   return { ...run.counts, repeatedPapers: run.counts.repeatedPapers + repeated, untitled };
 }

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { restoreLibrary } from '../../../../../ingest/library/backup.ts';
 import type { Stores } from '../../../../../ingest/library/stores.ts';
 import { importGraph } from '../../../../../ingest/pipeline/import/import-graph.ts';
 import { ingest } from '../../../../../ingest/pipeline/ingest.ts';
@@ -181,6 +182,14 @@ describe('importing a ready graph', () => {
     expect(graph.papers.map(([id]) => id)).toEqual(['doi:10.1145/3149.214121', 'g:lone']);
     expect(graph.citations).toEqual(['doi:10.1145/3149.214121 → g:lone (g)']);
     expect((await store.graph.resolve(['arxiv:1801.10022'])).get('arxiv:1801.10022')).toBe('doi:10.1145/3149.214121');
+  });
+
+  it('is kept in a copy when a backup is restored over it', async () => {
+    const store = await temporaryStores();
+    const backup = join(await temporaryFolder(), 'backup.db');
+    store.library.copyInto(backup);
+    await importGraph(store, Object.values(await files(csv)), { name: 'mine' });
+    expect((await restoreLibrary(store.library.location, backup, new Date())).formerFile).not.toBeNull();
   });
 
   it('papers without any citation stay through later ingests', async () => {

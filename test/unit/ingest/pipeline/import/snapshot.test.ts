@@ -165,7 +165,7 @@ describe('a slice of the OpenAlex snapshot', () => {
     await importSnapshot(stores, [folder], choice, { onProgress: (step) => steps.push(step) });
     expect(steps.flatMap(({ file }) => file ?? [])).toEqual(readAgain);
     expect(await stores.graph.size()).toEqual({ papers, citations: (await kept(choice)).citations.length });
-    expect(existsSync(`${stores.library.location}.import`)).toBe(false);
+    expect(existsSync(`${stores.library.location}.slice`)).toBe(false);
   });
 
   it('lets others write to the library while it reads and between its batches', async () => {
