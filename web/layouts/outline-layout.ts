@@ -1,6 +1,7 @@
 /**
  * The stemma on a narrow stage, from top to bottom: one row a paper, each under the paper it hangs from and set in by one
- * step. Children stand in the order of their years, away from the root.
+ * step. Children stand in the order of their years, away from the root. In a tree that goes both ways, older papers stand above
+ * their root, so that they cannot be taken for papers that build on it.
  */
 import type { PlacedLine, PlacedNode, Scene } from './scene.ts';
 import { type StemmaInput, stemmaRadius } from './stemma-layout.ts';
@@ -16,7 +17,7 @@ const firstX = 16;
 const leastLabelShare = 0.45;
 
 export function outlineLayout(papers: readonly StemmaInput[], options: OutlineOptions): Scene {
-  const order = inOutlineOrder(papers);
+  const order = withOlderAbove(inOutlineOrder(papers));
   const deepest = Math.max(1, ...order.map(({ depth }) => depth));
   const step = Math.max(5, Math.min(20, ((1 - leastLabelShare) * options.width) / deepest));
   const nodes = order.map(
@@ -44,8 +45,24 @@ export function outlineLayout(papers: readonly StemmaInput[], options: OutlineOp
   };
 }
 
-/** Older ones above their root are read last to first, so a root comes before all that hangs from it, either way. */
-function inOutlineOrder(papers: readonly StemmaInput[]): { paper: StemmaInput; depth: number }[] {
+interface Row {
+  readonly paper: StemmaInput;
+  readonly depth: number;
+}
+
+function withOlderAbove(rows: readonly Row[]): readonly Row[] {
+  if (!rows.some(({ paper }) => paper.side === 'newer')) return rows;
+  const trees: Row[][] = [];
+  for (const row of rows) {
+    if (row.depth === 0) trees.push([row]);
+    else if (row.paper.side === 'older') trees.at(-1)!.unshift(row);
+    else trees.at(-1)!.push(row);
+  }
+  return trees.flat();
+}
+
+/** Each paper comes before all that hang from it. */
+function inOutlineOrder(papers: readonly StemmaInput[]): Row[] {
   const ids = new Set(papers.map(({ id }) => id));
   const children = new Map<string | null, StemmaInput[]>();
   for (const paper of papers) {
@@ -55,7 +72,7 @@ function inOutlineOrder(papers: readonly StemmaInput[]): { paper: StemmaInput; d
     else siblings.push(paper);
   }
   const tops = children.get(null) ?? [];
-  const order: { paper: StemmaInput; depth: number }[] = [];
+  const order: Row[] = [];
   const waiting = [...tops]
     .sort(byPlace)
     .reverse()

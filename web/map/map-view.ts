@@ -115,13 +115,14 @@ export class MapView {
   fit(): void {
     if (this.#model === null) return;
     const { scene, kind, room } = this.#model;
-    const { width } = this.#size();
+    const { width, height } = this.#size();
     const zoom = kind === 'field' ? Math.min(1, room.width / scene.width, room.height / scene.height) : 1;
     this.#cy.minZoom(Math.min(0.4, zoom * 0.8));
     const isMirrored = kind === 'stemma' && scene.nodes.some(({ labelSide }) => labelSide === 'left');
-    // A tree that is wider than the stage begins with its root in view.
+    // A tree that is larger than the stage begins with its root in view.
     const x = isMirrored ? Math.min(0, width - scene.width * zoom) : 0;
-    this.#cy.viewport({ zoom, pan: { x, y: 0 } });
+    const root = kind === 'outline' ? scene.nodes.reduce((a, b) => (b.x < a.x ? b : a), scene.nodes[0]!) : undefined;
+    this.#cy.viewport({ zoom, pan: { x, y: Math.min(0, height / 2 - (root?.y ?? 0)) } });
     this.#draw();
   }
 

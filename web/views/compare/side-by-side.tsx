@@ -15,7 +15,6 @@ export function SideBySide({ answer }: { readonly answer: Comparison }) {
     return `${count} ${count === 1 ? 'system' : 'systems'}`;
   };
   const rows: readonly (readonly [string, string, string])[] = [
-    ['Idea', first.adds ?? '', second.adds ?? ''],
     ['Published', String(first.year ?? 'unknown'), String(second.year ?? 'unknown')],
     ['To read', lengthOf(first), lengthOf(second)],
     ['Cited by', citedBy(first), citedBy(second)],

@@ -59,7 +59,9 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
   }
   const cluster = (await api.clusters(abort)).find(({ number }) => number === of.subject);
   if (cluster === undefined) return { name: 'This subject is gone', groups: [], ...nothingElse };
-  const papers = await api.papers(keyPapersFirst(cluster), abort);
+  const named = await api.papers(keyPapersFirst(cluster), abort);
+  // Of a large subject, `members` has fewer papers with a record than `recorded` counts.
+  const papers = named.filter(({ id, status }) => status === 'full' || cluster.keyPapers.some((key) => key.id === id));
   return {
     name: clusterName(cluster),
     groups: [group(papers)],

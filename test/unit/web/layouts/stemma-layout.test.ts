@@ -157,15 +157,16 @@ describe('the stemma on the stage', () => {
 });
 
 describe('the outline', () => {
-  it('gives every paper a row of its own below the one it hangs from, set in further', () => {
+  it('gives every paper a row of its own, indented below its parent; older ones above it where the tree goes both ways', () => {
     fc.assert(
       fc.property(randomTree, (papers) => {
         const { nodes } = outlineLayout(papers, { width: 390, marginTop: 6, rowHeight: 30 });
         const place = new Map(nodes.map((node) => [node.id, node]));
         expect(new Set(nodes.map(({ y }) => y)).size).toBe(papers.length);
-        for (const { id, parent } of papers) {
+        for (const { id, parent, side } of papers) {
           if (parent === null) continue;
-          expect(place.get(id)!.y).toBeGreaterThan(place.get(parent)!.y);
+          const isAbove = side === 'older' && papers.some((other) => other.side === 'newer');
+          expect(place.get(id)!.y < place.get(parent)!.y).toBe(isAbove);
           expect(place.get(id)!.x).toBeGreaterThan(place.get(parent)!.x);
         }
       }),
