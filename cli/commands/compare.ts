@@ -17,9 +17,9 @@ export function comparisonInWords(answer: Comparison): string {
     ['Both rest on', answer.common, totals.common],
     [`Only ${of.text} ${restsOn(of.text)}`, answer.restsOnlyFirst, totals.restsOnlyFirst],
     [`Only ${and.text} ${restsOn(and.text)}`, answer.restsOnlySecond, totals.restsOnlySecond],
-    ['On both build', answer.buildOnBoth, totals.buildOnBoth],
-    [`Only on ${of.text} build`, answer.onlyFirst, totals.onlyFirst],
-    [`Only on ${and.text} build`, answer.onlySecond, totals.onlySecond],
+    ['Papers that build on both', answer.buildOnBoth, totals.buildOnBoth],
+    [`Papers that build on ${of.text} only`, answer.onlyFirst, totals.onlyFirst],
+    [`Papers that build on ${and.text} only`, answer.onlySecond, totals.onlySecond],
   ];
   const used: readonly (readonly [string, Comparison['systems']['both']])[] = [
     ['Systems built on both', systems.both],

@@ -163,7 +163,12 @@ export class GraphHolder {
     const citationCount = (paper: number): number => citationOffsets[paper + 1]! - citationOffsets[paper]!;
     const papers = once(() => this.#knownPapers(version, graph, numberOf));
     const facts = once(async () => toFacts(graph, await papers()));
-    const names = async () => ({ ...(await papers()).names, ids: graph.ids, citationCount });
+    const names = async () => ({
+      ...(await papers()).names,
+      notes: (await papers()).notes,
+      ids: graph.ids,
+      citationCount,
+    });
     this.#loaded = { graph, version, numberOf, citationCount, facts, names, scope: null };
     return this.#loaded;
   }

@@ -32,7 +32,7 @@ export function topicPapers(
   most = fromWords,
 ): ReadonlyMap<number, number> {
   const citationCount = (paper: number) => timesCited(graph, paper);
-  const carried = carriedTopic({ topics: facts.topics, ids: graph.ids, citationCount }, text);
+  const carried = carriedTopic({ ...facts, ids: graph.ids, citationCount }, text);
   if (carried === undefined) return papersOfWords(graph, facts, text, most);
   return new Map(carried.papers.map((paper) => [paper, carried.isMainOf(paper) ? 1 : furtherTopic]));
 }

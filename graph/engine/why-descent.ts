@@ -11,7 +11,7 @@ const words: Readonly<Record<CitationKind, (older: string) => string>> = {
   'builds-on': (older) => `builds on ${older}`,
   extends: (older) => `extends ${older}`,
   answers: (older) => `answers ${older}`,
-  'alternative-to': (older) => `reaches the same end as ${older} in another way`,
+  'alternative-to': (older) => `is an alternative to ${older}`,
   uses: (older) => `uses ${older}`,
   compares: (older) => `compares itself with ${older}`,
   background: (older) => `names ${older} in passing`,

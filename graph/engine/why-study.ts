@@ -49,7 +49,7 @@ export class StudyReasons {
     return parts.length === 0 ? this.#counted(paper.id) : `${parts.join('. ')}.`;
   }
 
-  /** "Raft is another way to the same end: the same agreement through a strong leader". */
+  /** "Raft is an alternative to it: the same agreement through a strong leader". */
   #taken(id: string, harder: number | undefined): string | undefined {
     if (this.#goal === null || id === this.#goal.id) return undefined;
     const own = this.#takenByGoal.get(id);

@@ -13,8 +13,10 @@ export interface CarriedTopic {
   readonly isMainOf: (paper: number) => boolean;
 }
 
-interface PapersWithTopics {
+export interface PapersWithTopics {
   readonly topics: NameIndex;
+  /** Papers that a curator has described; they stand for their topics however seldom they are cited. */
+  readonly notes: { has(paper: number): boolean };
   readonly ids: readonly string[];
   readonly citationCount: (paper: number) => number;
 }
@@ -23,15 +25,20 @@ interface PapersWithTopics {
 export const mostOfTopic = 300;
 
 /** Undefined when no paper carries it. */
-export function carriedTopic({ topics, ids, citationCount }: PapersWithTopics, text: string): CarriedTopic | undefined {
+export function carriedTopic(
+  { topics, notes, ids, citationCount }: PapersWithTopics,
+  text: string,
+): CarriedTopic | undefined {
   const size = (name: number) => papersOfName(topics, name).length;
   const spellings = findName(topics, text).sort((a, b) => size(b) - size(a));
   if (spellings.length === 0) return undefined;
   const all = spellings.map((name) => papersOfName(topics, name)).reduce(union);
+  const idOf = (paper: number) => ids[paper]!;
+  const kept = mostCited(all, mostOfTopic, (paper) => citationCount(paper) + (notes.has(paper) ? ids.length : 0), idOf);
   return {
     name: writtenName(topics, spellings[0]!),
     total: all.length,
-    papers: mostCited(all, mostOfTopic, citationCount, (paper) => ids[paper]!),
+    papers: mostCited(new Uint32Array(kept), mostOfTopic, citationCount, idOf),
     isMainOf: (paper) => spellings.some((name) => isFirstName(topics, paper, name)),
   };
 }

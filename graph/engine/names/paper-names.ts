@@ -1,4 +1,5 @@
 /** The names that people may use for papers: short names, the beginnings of titles, topics. */
+import type { PapersWithTopics } from '../../lineage/carried-topic.ts';
 import { growingUint32 } from '../../lineage/growing-arrays.ts';
 import { NameCollector, type NameIndex } from '../../lineage/name-index.ts';
 import type { StoredPaper } from '../../model/paper.ts';
@@ -12,10 +13,7 @@ export interface PaperNames {
 }
 
 /** The names of all papers, with what their numbers mean. */
-export interface NamedPapers extends PaperNames {
-  readonly ids: readonly string[];
-  readonly citationCount: (paper: number) => number;
-}
+export type NamedPapers = PaperNames & PapersWithTopics;
 
 const longestBeginning = 30;
 
@@ -45,16 +43,18 @@ export class PaperNamesCollector {
 export async function readNamedPapers(store: GraphStore): Promise<NamedPapers> {
   const collector = new PaperNamesCollector();
   const ids: string[] = [];
+  const notes = new Set<number>();
   const citations = growingUint32();
   for await (const batch of store.allPapers()) {
     const outlines = await store.outlines(batch.map(({ id }) => id));
     const timesCited = new Map(outlines.map(({ id, counts }) => [id, counts.citations]));
     for (const paper of batch) {
       collector.add(ids.length, paper);
+      if (paper.notes?.level !== undefined) notes.add(ids.length);
       ids.push(paper.id);
       citations.push(timesCited.get(paper.id) ?? 0);
     }
   }
   const counts = citations.toArray();
-  return { ...collector.finish(ids.length), ids, citationCount: (paper) => counts[paper]! };
+  return { ...collector.finish(ids.length), notes, ids, citationCount: (paper) => counts[paper]! };
 }

@@ -74,7 +74,7 @@ describe('what a paper leans on', () => {
     const { items, next } = await engine.neighbours(raft, 'references', { limit: 2, order: 'strength' });
     expect(items[0]).toMatchObject({
       id: parliament,
-      says: 'reaches the same end as it in another way: the same through a leader',
+      says: 'is an alternative to it: the same through a leader',
     });
     expect(items.length).toBeLessThanOrEqual(2);
     expect(next).toBeNull();
@@ -157,7 +157,7 @@ describe('two subjects', () => {
       {
         citing: raft,
         cited: parliament,
-        says: 'Raft reaches the same end as Paxos in another way',
+        says: 'Raft is an alternative to Paxos',
         takes: 'the same through a leader',
       },
     ]);
@@ -172,7 +172,7 @@ describe('two subjects', () => {
     expect(steps).toContainEqual({
       citing: raft,
       cited: parliament,
-      says: 'Raft reaches the same end as Paxos in another way',
+      says: 'Raft is an alternative to Paxos',
       takes: 'the same through a leader',
     });
   });

@@ -25,9 +25,17 @@ it('prefers a paper to a keyword of the same name', async () => {
 it.each([
   ['held in memory', 10],
   ['too large to be held', 0],
-])('lets the most cited papers stand for a large topic and counts all, in a graph %s', async (_, maxCitations) => {
-  const papers = [...Array.from({ length: mostOfTopic + 4 }, (_, at) => about(`p${at}`, 'Logs')), about('z', 'Logs')];
-  const store = await storeWith({ papers, citations: [{ citing: 'p1', cited: 'z', sources: ['test'] }] });
-  const [topic] = await openEngine({ store, maxCitations }).subjects('logs');
-  expect([topic.total, topic.papers.length, topic.papers[0]]).toEqual([mostOfTopic + 5, mostOfTopic, 'z']);
-});
+])(
+  'lets the most cited and the curated papers stand for a large topic and counts all, in a graph %s',
+  async (_, maxCitations) => {
+    const papers = [
+      ...Array.from({ length: mostOfTopic + 4 }, (_, at) => about(`p${at}`, 'Logs')),
+      about('z', 'Logs'),
+      storedPaper({ id: 'zz', notes: { topics: ['Logs'], level: 1 } }),
+    ];
+    const store = await storeWith({ papers, citations: [{ citing: 'p1', cited: 'z', sources: ['test'] }] });
+    const [topic] = await openEngine({ store, maxCitations }).subjects('logs');
+    expect([topic.total, topic.papers.length, topic.papers[0]]).toEqual([mostOfTopic + 6, mostOfTopic, 'z']);
+    expect(topic.papers).toContain('zz');
+  },
+);
