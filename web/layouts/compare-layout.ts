@@ -106,8 +106,9 @@ export function compareLayout<Item extends CompareItem>(
     const x = isLeft ? sizes.side : rightX;
     const height = titleHeight + counts[at]! * row;
     const y = tops[at]! + (heights[at]! - height) / 2;
+    const title = fitted(group.title, input.names[at / 2] ?? '', column, size.measureTitle);
     return placeGroup(
-      group.items.length > counts[at]! ? { ...group, items: group.items.slice(0, counts[at]) } : group,
+      { ...group, title, items: group.items.slice(0, counts[at]) },
       {
         ...size,
         ...{ x, y, column, row, title: titleHeight, isLeft, isStacked },
@@ -117,10 +118,12 @@ export function compareLayout<Item extends CompareItem>(
   const left = input.restOn.map((group, at) => place(group, at, true));
   const right = input.buildOn.map((group, at) => place(group, at, false));
   const middleX = size.width / 2;
+  // Names are a third larger than titles, except on a phone.
+  const nameRoom = (rightX - sizes.side - column) / (size.isNarrow ? 1 : 1.35);
   const marks = input.names.map((name, at) => {
     const third = at * 2;
     const y = tops[third]! + heights[third]! / 2 + (at === 0 ? 10 : -10);
-    return { x: middleX, y, name: cutText(name, sizes.middle, size.measure), nameY: at === 0 ? y - 26 : y + 36 };
+    return { x: middleX, y, name: cutText(name, nameRoom, size.measureTitle), nameY: at === 0 ? y - 26 : y + 36 };
   });
   const band = { top: tops[1]!, bottom: tops[2]! };
   return {
@@ -134,6 +137,16 @@ export function compareLayout<Item extends CompareItem>(
     width: size.width,
     height: tops[2]! + heights[2]!,
   };
+}
+
+/** Shortens the name within a title, so that the words around it stay. */
+function fitted(title: string, name: string, width: number, measure: Measure): string {
+  const shorter = cutText(name, width - measure(title.replace(name, '')), measure);
+  return cutText(
+    title.replace(name, () => shorter),
+    width,
+    measure,
+  );
 }
 
 function placeGroup<Item extends CompareItem>(

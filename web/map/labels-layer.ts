@@ -62,7 +62,7 @@ interface Label extends DrawnLabel {
   readonly font: string;
   /** Not among the highlighted papers, or not linked with the active one. */
   readonly isDim: boolean;
-  /** Name, suffix and note, as in `NodeLook`. */
+  /** Name, note and suffix, as in `NodeLook`. */
   readonly pieces: readonly { readonly text: string; readonly width: number }[];
 }
 
@@ -144,17 +144,17 @@ export class LabelsLayer {
     const size = fontSizeOf(model, viewport);
     const font = fontOf(size, isBold);
     const { label, suffix, note } = model.looks.get(id)!;
-    const pieces = [label, suffix, note].map((piece, at) => {
+    const pieces = [label, note, suffix].map((piece, at) => {
       const text = at === 0 || piece === '' ? piece : ` ${piece}`;
       return { text, width: this.#widthOf(context, text, font) };
     });
     const width = pieces.reduce((sum, piece) => sum + piece.width, 0);
     const left = side === 'left' ? anchor - width : anchor;
     const half = size * 0.62;
-    const suffixLeft = left + pieces[0]!.width;
+    const suffixLeft = left + pieces[0]!.width + pieces[1]!.width;
     return {
       ...{ id, font, pieces, left, right: left + width, top: middle - half, bottom: middle + half },
-      ...{ suffixLeft, suffixRight: suffixLeft + pieces[1]!.width, side },
+      ...{ suffixLeft, suffixRight: suffixLeft + pieces[2]!.width, side },
       isDim: isDim || (model.highlighted !== null && !model.highlighted.has(id)),
     };
   }
@@ -216,7 +216,7 @@ export function drawLabels(
     context.fillRect(side === 'left' ? left - halo : left, top, right - left + halo, bottom - top);
     context.globalAlpha = isDim ? 0.35 : 1;
     let x = left;
-    for (const [at, color] of [colors.text, colors.accent, colors.muted].entries()) {
+    for (const [at, color] of [colors.text, colors.muted, colors.accent].entries()) {
       const { text, width } = pieces[at]!;
       if (text === '') continue;
       context.fillStyle = color;

@@ -82,7 +82,7 @@ function Drawn({ answer: { truncated, more }, drawn }: Pick<Props, 'answer'> & {
   const count = Math.min(shown, drawn);
   return (
     <span class="legend-drawn" title={`Drawn are ${truncated.rule}.`}>
-      {printNumber(count)} of {printNumber(total)} papers drawn{' '}
+      {printNumber(count)} of {printNumber(total)} <span>papers </span>drawn{' '}
       {more !== null && (
         <button type="button" class="link-button" onClick={() => actions.ask(more.question)}>
           {more.papers >= total ? 'Show all' : `Show ${printNumber(more.papers)}`}

@@ -14,7 +14,8 @@ export function PlanStep({ planned, label, place, isNext }: Props) {
   const { papersRead, hovered, actions } = useExplorer();
   const { paper, hours, why, companions } = planned;
   const isRead = papersRead.value.has(paper.id);
-  const more = titleBeside(paper, label);
+  const name = label.includes('…') ? paper.title : label;
+  const more = titleBeside(paper, name);
   const state = isRead ? 'is-read' : isNext ? 'is-next' : '';
   return (
     <li
@@ -34,7 +35,7 @@ export function PlanStep({ planned, label, place, isNext }: Props) {
         {isRead ? '✓' : place}
       </button>
       <button type="button" class="plan-name" dir="auto" onClick={() => actions.openPaper(paper.id)}>
-        <b>{label}</b> {(isRead || paper.shortName === undefined) && more}
+        <b>{name}</b> {(isRead || paper.shortName === undefined) && more}
       </button>
       <span class="plan-hours muted">
         {isNext && <b class="plan-next">Next</b>}

@@ -57,3 +57,13 @@ describe('the picture of two papers beside each other', () => {
     );
   });
 });
+
+it('shortens long names in the titles of groups to their column', () => {
+  const name = 'Attention Is All You Need, and More';
+  const groups = [groupOf(`On ${name} only`, 2), groupOf('On both', 2), groupOf(`On ${name} only`, 2)] as const;
+  const size = { width: 390, height: 320, isNarrow: true, measure, measureTitle: measure };
+  const { x, group } = compareLayout({ names: [name, name], restOn: groups, buildOn: groups, parting: '' }, size)
+    .groups[3]!;
+  expect(group.title).toMatch(/^On Att.*… only$/);
+  expect(x + measure(group.title)).toBeLessThanOrEqual(size.width);
+});
