@@ -29,6 +29,8 @@ export interface StagedPaper {
   /** The number of the first paper with the same id. */
   readonly first: number;
   readonly paper: StoredPaper;
+  /** Whether the files give it references. */
+  readonly cites: boolean;
 }
 
 /** By the numbers of papers; null for a name that no paper has. */
@@ -36,6 +38,11 @@ export type StagedLinks = readonly [citing: number, cited: readonly (number | nu
 
 /** About a second of work for the library. */
 const batchSize = 2_500;
+
+/** A slice has a file of its own: a small import in between must not undo hours of reading. */
+export function stagingFiles(library: string) {
+  return { whole: `${library}.import`, slice: `${library}.slice` };
+}
 
 export class StagedGraph {
   readonly #connection: Connection;
@@ -100,11 +107,16 @@ export class StagedGraph {
 
   /** In batches, in the order in which they were added. */
   *papers(): Generator<StagedPaper[]> {
-    const sql = `SELECT n, (SELECT min(n) FROM papers WHERE id = own.id), body FROM papers AS own
-      WHERE n BETWEEN ? AND ? ORDER BY n`;
+    const sql = `SELECT n, (SELECT min(n) FROM papers WHERE id = own.id), body,
+      EXISTS (SELECT 1 FROM links WHERE citing = own.name) FROM papers AS own WHERE n BETWEEN ? AND ? ORDER BY n`;
     for (const range of this.#ranges('papers')) {
-      const rows = this.#connection.all<[number, number, string]>(sql, range);
-      yield rows.map(([number, first, body]) => ({ number, first, paper: JSON.parse(body) as StoredPaper }));
+      const rows = this.#connection.all<[number, number, string, number]>(sql, range);
+      yield rows.map(([number, first, body, cites]) => ({
+        number,
+        first,
+        cites: cites === 1,
+        paper: JSON.parse(body) as StoredPaper,
+      }));
     }
   }
 

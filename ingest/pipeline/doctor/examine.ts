@@ -1,5 +1,7 @@
 /** `stemma doctor`: looks at everything that may be wrong with what Stemma keeps. What it mends is never lost: it follows from the library. */
+import { existsSync } from 'node:fs';
 import type { Library } from '../../library/library.ts';
+import { stagingFiles } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { collectionInput } from '../journal.ts';
 import { worksOfNobody } from '../prune.ts';
@@ -28,6 +30,7 @@ export async function examine(
     ...(await checkGraph({ library, ...graph }, mend)),
     ...(await checkDecisions(library, home)),
     ...unfinishedIngests(library),
+    ...unfinishedImports(library),
     ...orphans(library),
     ...leftovers,
   ];
@@ -59,6 +62,16 @@ function unfinishedIngests(library: Library): Finding[] {
       state: 'note',
       found: `An ingest of ${id === bundled ? 'the bundled collection' : (titles.get(id) ?? id.slice('ingest:'.length))} that began at ${startedAt} ${status === 'running' ? 'is still running, or was killed' : 'did not get everything'}.`,
       advice: 'If it is not running, ingest it again: that completes it.',
+    }));
+}
+
+function unfinishedImports({ location }: Library): Finding[] {
+  return Object.values(stagingFiles(location))
+    .filter((file) => existsSync(file))
+    .map((file) => ({
+      state: 'note',
+      found: 'An import is still running, or was interrupted: the graph may lack some of its papers and citations.',
+      advice: `If it is not running, the same command completes it. To give it up, delete ${file}.`,
     }));
 }
 

@@ -5,7 +5,7 @@
 import { stat } from 'node:fs/promises';
 import { extname, resolve } from 'node:path';
 import { StemmaError } from '../../../graph/model/errors.ts';
-import { type LeftOut, StagedGraph } from '../../library/staged-graph.ts';
+import { type LeftOut, StagedGraph, stagingFiles } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
 import { readCsv } from './csv-graph.ts';
@@ -53,8 +53,7 @@ export async function importGraph(
   const { name, slice, onProgress } = options;
   const files = await Promise.all(paths.map((path) => openFile(path, options)));
   const { outside, untitled, ...report } = await stores.library.alone('importing', async () => {
-    // A small import in between must not undo hours of reading a snapshot.
-    const staged = new StagedGraph(`${stores.library.location}.${slice === undefined ? 'import' : 'slice'}`);
+    const staged = new StagedGraph(stagingFiles(stores.library.location)[slice === undefined ? 'whole' : 'slice']);
     let stored: Required<ImportReport> | undefined;
     try {
       await stageFiles(staged, files, options);

@@ -61,13 +61,14 @@ class ImportRun {
   /** @returns the ids of papers that changed */
   writePapers({ imports }: Library, papers: readonly StagedPaper[]): string[] {
     const changed: string[] = [];
-    for (const { number, first, paper } of papers) {
+    for (const { number, first, paper, cites } of papers) {
       if (first < number) {
         this.#rows[number] = this.#rows[first]!;
         if (paper.status === 'full') this.counts.repeatedPapers++;
         continue;
       }
-      const { n, isChanged } = imports.write(paper.id, this.#name, paper);
+      const referencesStatus = cites && paper.referencesStatus === 'unknown' ? 'partial' : paper.referencesStatus;
+      const { n, isChanged } = imports.write(paper.id, this.#name, { ...paper, referencesStatus });
       this.#rows[number] = n;
       if (isChanged) changed.push(paper.id);
       this.counts.papers++;

@@ -51,6 +51,8 @@ describe('importing a ready graph', () => {
     const report = await importGraph(store, [paths['papers.csv']!, paths['citations.csv']!], { name: 'mine' });
     expect(report).toEqual({ papers: 3, stubs: 1, citations: 2, loops: 1, repeats: 1, repeatedPapers: 0 });
     expect(await contents(store)).toEqual(expected);
+    const papers = await collect(store.graph.allPapers());
+    expect(papers.map(({ referencesStatus }) => referencesStatus)).toEqual(['unknown', 'unknown', 'partial']);
   });
 
   it('a row that describes a paper again, under another name with the same DOI, is counted; the first one counts', async () => {
