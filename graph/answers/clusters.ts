@@ -33,11 +33,11 @@ export const clusters = z
               z.strictObject({ terms: z.array(z.string()), keyPapers: z.array(paper), members: z.array(z.string()) }),
             )
             .describe('The second level; empty when it is of one piece'),
-          keyPapers: z.array(paper).describe('Most cited from within'),
+          keyPapers: z.array(paper).describe('Most cited from within; those with a record of their own first'),
           members: z
             .array(z.string())
             .describe(
-              'Ids of its papers, oldest first: those with a record of their own, then, with `stubs`, the others. In a graph of over 50,000 papers only the 500 most cited of each kind, and those of reading lists',
+              'Ids of its papers, oldest first: those with a record of their own, then, with `stubs`, the others. In a graph of over 50,000 papers only the 500 most cited of each kind, the 3,000 most cited of all, and those of reading lists',
             ),
           between: z.array(z.string()).describe('Members that other seeds put elsewhere'),
         }),

@@ -17,18 +17,19 @@ export interface Division {
   readonly runs: number;
 }
 
-/** Fewer papers are no field, more take minutes. */
-const likenessFor = { fewest: 30, most: 5000 } as const;
+/** More take minutes. By citations, each paper of a short list would be a subject of its own, with its references. */
+const likenessFor = { fewest: 4, most: 5000 } as const;
 
 /** Dividing more papers than this by their citations takes longer than a reader waits. */
 export const mostDivided = 50_000;
 const standingForField = 1000;
 
-export function dividedGraph(
-  graph: CitationGraph,
-  facts: PaperFacts,
-  query: Division,
-): Pick<ClusterStability, 'best' | 'meanAri' | 'between'> {
+export interface DividedGraph extends Pick<ClusterStability, 'best' | 'meanAri' | 'between'> {
+  /** The cluster of the papers that belong to no subject, if there are any. */
+  readonly rest?: number;
+}
+
+export function dividedGraph(graph: CitationGraph, facts: PaperFacts, query: Division): DividedGraph {
   const recorded = [...graph.ids.keys()].filter((paper) => (graph.flags[paper]! & paperFlags.stub) === 0);
   const isField = graph.paperCount > mostDivided;
   const papers = isField
@@ -40,7 +41,12 @@ export function dividedGraph(
   const pairs = likenessesAmong(graph, facts, papers);
   const runs = Array.from({ length: query.runs }, (_, run) => divide(pairs, { ...query, seed: query.seed + run }));
   const { best, meanAri, between } = compareRuns(runs);
-  return { best: withOthers(graph, papers, best, isField), meanAri, between: between.map((place) => papers[place]!) };
+  return {
+    best: withOthers(graph, papers, best, isField),
+    rest: best.clusterCount,
+    meanAri,
+    between: between.map((place) => papers[place]!),
+  };
 }
 
 /** Oldest first. */

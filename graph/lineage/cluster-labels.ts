@@ -7,7 +7,7 @@
  * alone, terms of two and three words weigh double, because a lone word says little; a term that is part of a better one,
  * or holds one, is dropped, and so is one that mostly stands within a longer one ("distributed file" in "distributed file system").
  */
-import type { CitationGraph } from './citation-graph.ts';
+import { type CitationGraph, paperFlags } from './citation-graph.ts';
 import { stopWords } from './cluster-stop-words.ts';
 import { compareByAge } from './ranked-papers.ts';
 
@@ -201,7 +201,10 @@ function keyPapers(
     within.set(paper, count);
     members[clusterOf[paper]!]!.push(paper);
   }
+  const isStub = (paper: number) => graph.flags[paper]! & paperFlags.stub;
   return members.map((papers) =>
-    papers.sort((a, b) => within.get(b)! - within.get(a)! || compareByAge(graph, a, b)).slice(0, limit),
+    papers
+      .sort((a, b) => isStub(a) - isStub(b) || within.get(b)! - within.get(a)! || compareByAge(graph, a, b))
+      .slice(0, limit),
   );
 }

@@ -36,9 +36,11 @@ export function studyOrder(graph: CitationGraph, facts: PaperFacts, papers: read
   return order;
 }
 
-function yearOf({ years }: CitationGraph, paper: number): number {
+/** Without a year of its own, the one that its neighbours suggest. */
+function yearOf({ years, times }: CitationGraph, paper: number): number {
   const year = years[paper]!;
-  return year === unknownYear ? 2000 : year;
+  if (year !== unknownYear) return year;
+  return Number.isNaN(times[paper]) ? 2000 : 1970 + Math.floor(times[paper]! / 365.25);
 }
 
 const smallestStage = 2;

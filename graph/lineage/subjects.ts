@@ -27,6 +27,8 @@ const usualResolution = 1.2;
 /** Subjects smaller than this, or than this part of all, join the nearest. */
 const smallest = 4;
 const smallestPart = 0.03;
+/** Among fewer papers, two make a subject. */
+const fewPapers = 20;
 
 /** The subject of each of `papers`, by its place; numbered by size, largest first. */
 export function subjectsAmong(
@@ -50,7 +52,9 @@ export function likenessesAmong(
 export function divide(pairs: Likenesses, { resolution = 1, seed = 1 }: SubjectOptions = {}): Clustering {
   const count = pairs.offsets.length - 1;
   const found = leidenOnNetwork(toNetwork(pairs), { resolution: usualResolution * resolution, seed });
-  const clusterOf = bySize(withoutSmall(pairs, found.clusterOf, Math.max(smallest, smallestPart * count)));
+  const clusterOf = bySize(
+    withoutSmall(pairs, found.clusterOf, Math.max(count < fewPapers ? 2 : smallest, smallestPart * count)),
+  );
   const clusterCount = clusterOf.reduce((most, cluster) => Math.max(most, cluster + 1), 0);
   const sizes = new Uint32Array(clusterCount);
   for (const cluster of clusterOf) sizes[cluster]!++;

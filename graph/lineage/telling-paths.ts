@@ -13,6 +13,8 @@ const candidates = 300;
 const perStep = 0.85;
 /** A chain is worth so much less for each paper in between that a better one has already. */
 const perRepeat = 0.3;
+/** What a step counts that has no stated reason, though other references of the same paper have one. */
+const unstated = 0.5;
 /** A chain that is worth less than this part of the best one tells nothing: some step of it hardly matters. */
 const leastPart = 1 / 3;
 
@@ -29,7 +31,9 @@ export function tellingPaths(
   const descents = new Map<number, Descent>();
   const certainty = (citing: number, cited: number): number => {
     if (!descents.has(citing)) descents.set(citing, new Descent(graph, facts, citing));
-    return descents.get(citing)!.from(cited).certainty;
+    const isUnstated =
+      facts.strength?.kind(citing, cited) === undefined && (facts.strength?.kindsOf(citing).length ?? 0) > 0;
+    return descents.get(citing)!.from(cited).certainty * (isUnstated ? unstated : 1);
   };
   const all = kShortestPaths(between, candidates).map((path) => ({
     path,

@@ -21,7 +21,7 @@ const topics: Readonly<Record<string, readonly string[]>> = {
   'Byzantine faults': ['byzantine-generals-1982', 'pbft-1999', 'hotstuff-2019'],
   'stream processing': ['millwheel', 'flink', 'dataflow-model'],
   transactions: ['spanner', 'calvin', 'percolator'],
-  'gossip and membership': ['epidemic', 'swim'],
+  'gossip and membership': ['epidemic-1987', 'swim-2002'],
   CRDTs: ['crdts-2011', 'json-crdt-2017'],
 };
 

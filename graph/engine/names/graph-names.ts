@@ -21,6 +21,7 @@ const clearlyMore = 3;
 const suggested = 4;
 /** Titles that must have a phrase before it is a topic. */
 const leastTitles = 3;
+const manyTitles = 30;
 
 export class GraphNames implements Names {
   readonly #store: GraphStore;
@@ -40,6 +41,8 @@ export class GraphNames implements Names {
   async named(text: string): Promise<readonly Meaning[]> {
     const things = this.#things.called(text);
     const meanings = await Promise.all(things.map((thing) => this.#toMeaning(thing, things)));
+    const isBeginningOnly = things.length > 0 && things.every(({ weight }) => weight === nameWeights.titleBeginning);
+    if (isBeginningOnly) meanings.push(...(await this.#asCommonPhrase(text)));
     // Systems may come from papers that the graph lacks.
     return sorted(meanings.filter(({ subject }) => subject.papers.length > 0));
   }
@@ -206,15 +209,22 @@ export class GraphNames implements Names {
   }
 
   /** A phrase that several titles have is a topic, whether papers carry its name or not: "vector clocks". */
-  async #asTopic(text: string, papers: readonly CountedPaper[]): Promise<readonly Meaning[]> {
+  async #asTopic(text: string, papers: readonly CountedPaper[], least = leastTitles): Promise<readonly Meaning[]> {
     const phrase = ` ${fold(text).replace(/s$/, '')}`;
     const titled = papers.filter(({ title }) => ` ${fold(title)}`.includes(phrase));
-    if (titled.length < leastTitles) return [];
+    if (titled.length < least) return [];
     const ids = await this.#index.papersOfWords(text);
     const subject: Subject = { text, kind: 'topic', papers: ids.slice(0, mostPapers) };
     return ids.length === 0
       ? []
       : [{ subject, isExact: false, weight: nameWeights.words, year: null, isFromWords: true }];
+  }
+
+  /** "Diffusion models" is a topic, though the title of a survey begins so. One word is a name, however many titles have it. */
+  async #asCommonPhrase(text: string): Promise<readonly Meaning[]> {
+    if (!/\s/.test(text)) return [];
+    const topic = await this.#asTopic(text, await this.#papersWith(searchWords(text)), manyTitles);
+    return topic.map((meaning) => ({ ...meaning, isExact: true, weight: nameWeights.title }));
   }
 
   /** Whether any paper has a word that begins so. */

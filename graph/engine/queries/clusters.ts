@@ -15,6 +15,8 @@ import { listedPapers } from './field.ts';
 const keyPapers = 6;
 /** Of each subject of a whole field, beside the papers of reading lists. */
 const mostMembers = 500;
+/** The most cited papers of all are named too: a picture of the field needs their subjects. */
+const mostDrawn = 3000;
 
 export async function clustersOf(
   store: GraphStore,
@@ -23,7 +25,7 @@ export async function clustersOf(
 ): Promise<ClustersAnswer> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
-  const { best, meanAri, between } = dividedGraph(graph, facts, query);
+  const { best, meanAri, between, rest } = dividedGraph(graph, facts, query);
   const named = await namedMembers(store, loaded);
   const everyRecorded = membersOf(loaded, best, false);
   const [recorded, stubs] = [everyRecorded.map(named), membersOf(loaded, best, true).map(named)];
@@ -35,6 +37,7 @@ export async function clustersOf(
   const members = recorded.map((papers, number) => [...papers, ...(query.stubs ? stubs[number]! : [])]);
   const all = recorded.flat();
   const termsOf = (number: number) => {
+    if (number === rest) return ['other papers'];
     const names = subjectNames(facts, recorded[number]!, all);
     return names.length > 0 ? names : labels[number]!.terms;
   };
@@ -74,10 +77,11 @@ export async function clustersOf(
 /** Chooses the papers that the answer names of a subject: all, or of a whole field the most cited and those of reading lists. */
 async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(papers: number[]) => number[]> {
   if (loaded.graph.paperCount <= mostDivided) return (papers) => papers;
-  const listed = await listedPapers(store, loaded);
+  const drawn = mostCitedOf(loaded.graph, [...loaded.graph.ids.keys()], mostDrawn);
+  const kept = new Set([...drawn, ...(await listedPapers(store, loaded))]);
   return (papers) => {
     const cited = new Set(mostCitedOf(loaded.graph, papers, mostMembers));
-    return papers.filter((paper) => cited.has(paper) || listed.has(paper));
+    return papers.filter((paper) => cited.has(paper) || kept.has(paper));
   };
 }
 

@@ -39,3 +39,28 @@ it.each([
     expect(topic.papers).toContain('zz');
   },
 );
+
+it('takes a phrase of many titles for a topic, though one title begins with it', async () => {
+  const titles = [
+    'Diffusion Models: A Survey',
+    ...Array.from({ length: 40 }, (_, at) => `Diffusion models for task ${at}`),
+  ];
+  const store = await storeWith({ papers: titles.map((title, at) => storedPaper({ id: `p${at}`, title })) });
+  expect((await openEngine({ store }).subjects('diffusion models')).map(({ kind }) => kind)).toEqual([
+    'topic',
+    'paper',
+  ]);
+});
+
+it('divides a short list by its topics, not into the reference lists of its papers', async () => {
+  const own = ['a', 'b', 'c', 'x', 'y', 'z'].map((id) => ({ ...about(id, id < 'x' ? 'logs' : 'clocks'), title: id }));
+  const citations = own.flatMap(({ id }) =>
+    Array.from({ length: 10 }, (_, at) => ({ citing: id, cited: `${id}${at}`, sources: ['test'] })),
+  );
+  const stubs = citations.map(({ cited: id }) => storedPaper({ id, title: id, status: 'stub' }));
+  const { clusters } = await openEngine({ store: await storeWith({ papers: [...own, ...stubs], citations }) }).clusters(
+    {},
+  );
+  const found = clusters.map(({ terms, keyPapers }) => `${terms}: ${keyPapers.slice(0, 3).map(({ id }) => id)}`);
+  expect(found.sort()).toEqual(['clocks: x,y,z', 'logs: a,b,c']);
+});
