@@ -29,7 +29,7 @@ export function namedTitle({ shortName, title, id }: Pick<Paper, 'shortName' | '
 
 /** The title for those who read the label already: "Google's Globally-Distributed Database" beside "Spanner"; empty when it is all there. */
 export function titleBeside({ title }: Pick<Paper, 'title'>, label: string): string {
-  if (title.toLowerCase() === label.toLowerCase()) return '';
+  if (label.toLowerCase().startsWith(title.toLowerCase())) return '';
   const rest = title.toLowerCase().startsWith(label.toLowerCase()) ? title.slice(label.length) : title;
   return /^[:\s–—-]/.test(rest) ? rest.replace(/^[:\s–—-]+/, '') : title;
 }
