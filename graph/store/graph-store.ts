@@ -178,6 +178,8 @@ export interface GraphStore {
     direction: NeighbourDirection,
     options: { limit: number; cursor?: string },
   ): Promise<Page<Citation>>;
+  /** Candidates for the strongest citations of a paper: first those with `how`, then by `mentions`, by the neighbour's citations, by its id. */
+  notableNeighbours(paper: string, direction: NeighbourDirection, limit: number): Promise<readonly Citation[]>;
   /** All citations between papers of the set, by citing id then cited id. */
   citationsAmong(ids: readonly string[]): Promise<readonly Citation[]>;
   /** Citations leading from the frontier one step in the direction; ordered by citing id, then cited id. */

@@ -15,8 +15,8 @@ export interface NeighboursQuery {
   readonly order?: 'id' | 'strength';
 }
 
-/** Compared by strength at most. */
-const mostCompared = 2000;
+/** Compared by strength beyond those that are shown. */
+const mostCompared = 200;
 
 /**
  * All citations count here, those that go against time too: this is what was printed, not lineage.
@@ -30,7 +30,9 @@ export async function neighboursOf(
 ): Promise<Page<Neighbour>> {
   const paper = await findPaper(store, asked);
   const isByStrength = order === 'strength';
-  const found = await store.neighbours(paper.id, direction, isByStrength ? { limit: mostCompared } : page);
+  const found = isByStrength
+    ? { items: await store.notableNeighbours(paper.id, direction, page.limit + mostCompared), next: null }
+    : await store.neighbours(paper.id, direction, page);
   const other = direction === 'references' ? 'cited' : 'citing';
   const citations = isByStrength ? await strongest(store, found.items, other, page.limit) : found.items;
   const papers = await store.papers(citations.map((citation) => citation[other]));
@@ -41,7 +43,7 @@ export async function neighboursOf(
     const { sources } = citation;
     return [{ ...toPaper(neighbour, neighbour.counts), sources, ...(says === undefined ? {} : { says }) }];
   });
-  return { items, next: isByStrength ? null : found.next };
+  return { items, next: found.next };
 }
 
 /** By what is known of each citation; among equals the more cited paper. */

@@ -197,6 +197,10 @@ class Neo4jStore implements GraphStore {
     return { items, next: rest.length <= limit || last === undefined ? null : neighbour(last) };
   }
 
+  async notableNeighbours(paper: string, direction: NeighbourDirection, limit: number): Promise<readonly Citation[]> {
+    return distinct((await this.#rows(cypher.notable[direction], { paper, limit: int(limit) })).map(toCitation));
+  }
+
   async citationsAmong(ids: readonly string[]): Promise<readonly Citation[]> {
     return distinct((await this.#rows(cypher.citationsAmong, { ids })).map(toCitation));
   }

@@ -24,6 +24,12 @@ function citationsWhere(condition: string): string {
     } AS cited`;
 }
 
+function notable(arrow: string): string {
+  return `MATCH (:Paper {id: $paper})${arrow}(n:Paper) WHERE ${hasId('n')}
+    WITH c, n ORDER BY c.how IS NULL, coalesce(c.mentions, 1) DESC, COUNT { (n)<-[:CITES]-() } DESC, n.id LIMIT $limit
+    RETURN startNode(c).id AS citing, endNode(c).id AS cited, properties(c) AS citation`;
+}
+
 export const cypher = {
   state: 'MATCH (s:Stemma) RETURN s.version AS version, s.library AS library, s.change AS change',
   isEmpty: 'RETURN NOT EXISTS { MATCH (n) WHERE NOT n:Stemma } AS isEmpty',
@@ -61,6 +67,7 @@ export const cypher = {
     RETURN p.id AS citing, n.id AS cited, properties(c) AS citation`,
   citationsTo: `MATCH (p:Paper {id: $paper})<-[c:CITES]-(n:Paper) WHERE ${hasId('n')}
     RETURN n.id AS citing, p.id AS cited, properties(c) AS citation`,
+  notable: { references: notable('-[c:CITES]->'), citations: notable('<-[c:CITES]-') },
   // Collected first: straight after a look-up by `IN`, the server sorts by the values that were asked, and those by UTF-16
   // units. Ids read from the nodes are sorted by code points.
   citationsAmong: `MATCH (p:Paper) WHERE p.id IN $ids

@@ -63,6 +63,26 @@ export function readNeighbours(
   return { items, next: rows.length > limit ? rows[limit - 1]![0] : null };
 }
 
+export function readNotableNeighbours(
+  connection: Connection,
+  paper: string,
+  direction: NeighbourDirection,
+  limit: number,
+): Citation[] {
+  if (!isStorable(paper)) return [];
+  const [here, there, ends] =
+    direction === 'references' ? ['citing', 'cited', '?1, p.id'] : ['cited', 'citing', 'p.id, ?1'];
+  const known = (field: string) => `iif(json_valid(i.body), i.body ->> '${field}', NULL)`;
+  const rows = connection.all<CitationRow>(
+    `SELECT ${ends}, (SELECT names FROM source_sets WHERE n = c.source_set), i.body
+       FROM citations AS c CROSS JOIN papers AS p ON p.n = c.${there} ${withInfluence}
+     WHERE c.${here} = (SELECT n FROM papers WHERE id = ?1)
+     ORDER BY ${known('how')} IS NULL, coalesce(${known('mentions')}, 1) DESC, p.citation_count DESC, p.id LIMIT ?2`,
+    [paper, limit],
+  );
+  return toCitations(connection, rows);
+}
+
 /** `chosen(n, id)`: the papers with the ids of the JSON list ?1. */
 const chosen = `WITH chosen AS MATERIALIZED (
   SELECT p.n, p.id FROM json_each(?1) AS list CROSS JOIN papers AS p ON p.id = list.value)`;

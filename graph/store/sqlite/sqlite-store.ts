@@ -10,6 +10,7 @@ import {
   readAliasesOf,
   readCitationsAmong,
   readNeighbours,
+  readNotableNeighbours,
   readOutlines,
   readPapers,
   readSize,
@@ -101,6 +102,10 @@ class SqliteStore implements GraphStore {
 
   async neighbours(paper: string, direction: NeighbourDirection, options: { limit: number; cursor?: string }) {
     return readNeighbours(this.#connection, paper, { direction, limit: options.limit, cursor: options.cursor });
+  }
+
+  async notableNeighbours(paper: string, direction: NeighbourDirection, limit: number) {
+    return readNotableNeighbours(this.#connection, paper, direction, limit);
   }
 
   async citationsAmong(ids: readonly string[]) {

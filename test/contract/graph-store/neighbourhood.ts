@@ -37,6 +37,22 @@ export function neighbourhoodContract(use: Current): void {
     expect(await allPages(store, 'citations', limit)).toEqual([...citations].sort(byEnds));
   });
 
+  it('gives notable neighbours first: with a stated reason, often mentioned, much cited', async () => {
+    const { store } = use();
+    const notable = [
+      { ...citation('e', 'hub'), how: 'uses' } as const,
+      { ...citation('d', 'hub'), mentions: 3 },
+      citation('c', 'hub'),
+      citation('a', 'hub'),
+    ];
+    await store.apply({
+      papers: ['hub', ...'abcde'].map((id) => storedPaper(id)),
+      citations: [...notable, citation('b', 'hub'), citation('a', 'c')],
+    });
+    expect(await store.notableNeighbours('hub', 'citations', 4)).toEqual(notable);
+    expect(await store.notableNeighbours('a', 'references', 4)).toEqual([citation('a', 'hub'), citation('a', 'c')]);
+  });
+
   it('gives no page after the last, and none for a paper without neighbours', async () => {
     const { store } = use();
     await store.apply({ papers, citations: references });
