@@ -5,6 +5,7 @@
 import type { PathsAnswer, PathsQuery } from '../../answers/paths.ts';
 import { lineageBetween } from '../../lineage/between.ts';
 import { connectors } from '../../lineage/connectors.ts';
+import type { LineageDag } from '../../lineage/lineage-dag.ts';
 import { kShortestPaths, longestPath } from '../../lineage/ranked-paths.ts';
 import { shortestPaths } from '../../lineage/shortest-paths.ts';
 import { tellingPaths } from '../../lineage/telling-paths.ts';
@@ -64,7 +65,7 @@ export async function pathsBetween(store: GraphStore, loaded: LoadedGraph, query
     papers: all,
     citations,
     completeness: completenessOf(all),
-    scope: scopeOf(loaded, approximateIn(loaded, query.limit, paths)),
+    scope: scopeOf(loaded, approximateIn(loaded, between)),
   };
 }
 
@@ -87,12 +88,16 @@ function stepsOf(
   });
 }
 
-/** On a scope, chains are known up to a length; what may be longer is not sure. */
-function approximateIn({ scope }: LoadedGraph, limit: number, paths: readonly (readonly number[])[]): string[] {
-  const known = scope?.chainsUpTo ?? Number.POSITIVE_INFINITY;
-  if (known === Number.POSITIVE_INFINITY) return [];
-  const shortest = (paths[0]?.length ?? 0) - 1;
-  if (shortest < 0 || shortest > known) return ['direction', 'distance', 'shortestCount', 'paths', 'longest'];
-  const farthest = paths.at(-1)!.length - 1;
-  return paths.length === limit && farthest <= known ? ['longest'] : ['paths', 'longest'];
+/**
+ * On a scope, chains are known up to a length, and the shortest are given. The whole graph gives those that tell most, which may be
+ * others wherever there is a choice.
+ */
+function approximateIn({ scope }: LoadedGraph, between: LineageDag): string[] {
+  if (scope === null) return [];
+  const [shortest, another] = kShortestPaths(between, 2);
+  const chosen = ['paths', 'through', 'steps'];
+  const known = scope.chainsUpTo ?? Number.POSITIVE_INFINITY;
+  if (known === Number.POSITIVE_INFINITY) return another === undefined ? [] : chosen;
+  const isFound = shortest !== undefined && shortest.length - 1 <= known;
+  return [...(isFound ? [] : ['direction', 'distance', 'shortestCount']), ...chosen, 'longest'];
 }

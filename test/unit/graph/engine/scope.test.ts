@@ -114,6 +114,7 @@ describe('chains on a scope', () => {
             withoutUnsure(await whole.paths({ from: from!, to, limit }), unsure),
           );
           expect(unsure).not.toContain('distance');
+          if (answer.distance !== null) expect(answer.paths[0]).toHaveLength(answer.distance + 1);
           if (!unsure.includes('longest')) exact++;
         }
       }),
