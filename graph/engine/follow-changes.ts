@@ -7,6 +7,7 @@ import { type PaperNumbers, paperNumbers } from '../lineage/paper-numbers.ts';
 import type { Expansion, GraphStore } from '../store/graph-store.ts';
 import { changedFacts, type Renumbering } from './changed-facts.ts';
 import { collectedFacts, type KnownPapers } from './load-facts.ts';
+import { nextTurn } from './next-turn.ts';
 
 export interface HeldGraph {
   readonly graph: CitationGraph;
@@ -35,12 +36,15 @@ export async function followChanges(store: GraphStore, held: HeldGraph): Promise
   const there = papers.map(({ id }) => id);
   const { citations: references } = await store.expand(there, 'references', all);
   const { citations } = await store.expand(there, 'citations', all);
+  await nextTurn();
   const { topology, stayed } = changedTopology(held.graph, (id) => held.numberOf.get(id), {
     touched: new Set(ids.flatMap((id) => held.numberOf.get(id) ?? [])),
     papers: papers.map(({ id, year, publishedOn, status }) => ({ id, year, publishedOn, stub: status === 'stub' })),
     citations: [...references, ...citations],
   });
+  await nextTurn();
   const { graph, order } = buildFromTopology(topology);
+  await nextTurn();
   if (await isEditedByHand(store, graph)) return null;
   const numberOf = paperNumbers(graph.ids);
   const followFacts = async (known: KnownPapers): Promise<KnownPapers> => {
@@ -48,6 +52,7 @@ export async function followChanges(store: GraphStore, held: HeldGraph): Promise
     const arrived = citations.filter((citation) => !isHeld(held, citation));
     const ends = [...references, ...arrived].flatMap(({ citing, cited }) => [citing, cited]);
     const fresh = collectedFacts(graph, numberOf, papers, await store.citationsAmong([...new Set(ends)]));
+    await nextTurn();
     return changedFacts(known, fresh, {
       former: held.graph,
       graph,

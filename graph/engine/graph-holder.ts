@@ -3,6 +3,7 @@
  * once for all waiting questions. A graph that is too large is not held: then each answer is made from a scope of its
  * own, or refused.
  */
+
 import { buildFromTopology } from '../lineage/build-graph.ts';
 import type { CitationGraph } from '../lineage/citation-graph.ts';
 import { TopologyCollector } from '../lineage/collect-topology.ts';
@@ -13,6 +14,7 @@ import { followChanges } from './follow-changes.ts';
 import { type KnownPapers, readKnownPapers, toFacts } from './load-facts.ts';
 import { type LoadedGraph, StaleGraphError } from './loaded-graph.ts';
 import { type NamedPapers, readNamedPapers } from './names/paper-names.ts';
+import { nextTurn } from './next-turn.ts';
 import { reasonFor, refusal, type ScopeLimits } from './scope.ts';
 import type { ScopeRequest } from './scope-walks.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
@@ -107,6 +109,8 @@ export class GraphHolder {
         this.#loading = undefined;
       });
       const loaded = await this.#loading;
+      // All who waited would else be answered in one turn.
+      await nextTurn();
       // A load that was under way may have begun before the change that this request has seen.
       if (loaded.version >= version) return loaded;
     }

@@ -1,6 +1,8 @@
 /** The systems that come with Stemma, their papers under the ids that they have in this graph. */
+
 import type { System } from '../model/system.ts';
 import type { GraphStore } from '../store/graph-store.ts';
+import { nextTurn } from './next-turn.ts';
 import { paperTitled } from './queries/search.ts';
 
 /** Links to papers that the graph does not have stay as they are: by title. */
@@ -15,6 +17,7 @@ export async function knownSystems(store: GraphStore, systems: readonly System[]
   const found = new Map(await store.resolve(papers));
   for (const title of papers) {
     if (found.has(title)) continue;
+    await nextTurn();
     const paper = await paperTitled(store, title);
     if (paper !== undefined) found.set(title, paper.id);
   }

@@ -125,7 +125,9 @@ export class CitationStrength {
   /** What the citing paper states of any of its references. */
   kindsOf(citing: number): CitationKind[] {
     if (this.#kinds === undefined) return [];
-    return Array.from(rowIn(this.#graph, this.#kinds, citing)).flatMap((kind) => kinds[kind - 1] ?? []);
+    const stated: CitationKind[] = [];
+    for (const kind of rowIn(this.#graph, this.#kinds, citing)) if (kind > 0) stated.push(kinds[kind - 1]!);
+    return stated;
   }
 
   /** How often the citing paper mentions the reference that it mentions most; 0 where that is unknown. */

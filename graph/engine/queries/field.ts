@@ -13,6 +13,7 @@ import type { GraphStore } from '../../store/graph-store.ts';
 import { completenessOf } from '../completeness.ts';
 import { findPapers } from '../find-papers.ts';
 import type { LoadedGraph } from '../loaded-graph.ts';
+import { nextTurn } from '../next-turn.ts';
 import { NumberedPapers } from '../numbered-papers.ts';
 import { byYearThenId } from '../paper-order.ts';
 
@@ -69,6 +70,7 @@ async function numbersOf(store: GraphStore, { numberOf }: LoadedGraph, ids: read
 export async function listedPapers(store: GraphStore, { numberOf }: LoadedGraph): Promise<Set<number>> {
   const listed = new Set<number>();
   for (const { id } of await store.lists()) {
+    await nextTurn();
     const ids = (await store.list(id))?.entries.flatMap(({ papers }) => papers) ?? [];
     // Entries may name papers by former ids.
     for (const paper of (await store.resolve(ids)).values()) {

@@ -36,7 +36,7 @@ export function questionsAbout({ papers }: FieldAnswer): readonly Question[] {
     { name: 'what it leans on', share: 8, address: (at) => `/api/papers/${id(at)}/references?order=strength&limit=5` },
     { name: 'similar', share: 5, address: (at) => `/api/papers/${id(at)}/similar?limit=5` },
     { name: 'plan', share: 4, address: (at) => `/api/plan?of=${topic(at)}&hours=5&more=${at % 7}` },
-    { name: 'path', share: 3, address: (at) => `/api/paths?from=${topic(at)}&to=${id(at)}` },
+    { name: 'path', share: 3, address: (at) => `/api/paths?from=${id(at % 10)}&to=${id(10 + (at % 280))}` },
     { name: 'comparison', share: 2, address: (at) => `/api/compare?of=${topic(at)}&and=${topic(at + 1)}` },
     { name: 'BibTeX', share: 2, address: (at) => `/api/export?id=${id(at)}&id=${id(at + 1)}` },
   ];
