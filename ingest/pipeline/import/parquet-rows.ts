@@ -36,7 +36,7 @@ export async function* parquetRows(path: string, columns?: readonly string[]): A
   const chosen = columns === undefined ? `c <> 'abstract_inverted_index'` : `c IN ('${columns.join("', '")}')`;
   try {
     const rows = await connection.stream(
-      `SELECT to_json(row)::VARCHAR FROM (SELECT COLUMNS(c -> ${chosen}) FROM read_parquet($1)) row`,
+      `SELECT to_json(row)::VARCHAR FROM (SELECT COLUMNS(lambda c: ${chosen}) FROM read_parquet($1)) row`,
       [path],
     );
     let number = 0;
