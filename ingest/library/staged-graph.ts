@@ -2,7 +2,9 @@
  * A ready graph on its way into the library, in a SQLite file of its own. Reading may take hours: meanwhile the library is not
  * locked, memory does not grow, and an interrupted import keeps the files that it has read.
  */
+import { rmSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { isStemmaError } from '../../graph/model/errors.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
 import { Connection } from '../../graph/sqlite/connection.ts';
 
@@ -44,12 +46,29 @@ export function stagingFiles(library: string) {
   return { whole: `${library}.import`, slice: `${library}.slice` };
 }
 
+function openWithTables(path: string): Connection {
+  const connection = new Connection(path);
+  try {
+    connection.exec(tables);
+    return connection;
+  } catch (error) {
+    connection.close();
+    throw error;
+  }
+}
+
 export class StagedGraph {
   readonly #connection: Connection;
 
   constructor(path: string) {
-    this.#connection = new Connection(path);
-    this.#connection.exec(tables);
+    try {
+      this.#connection = openWithTables(path);
+    } catch (error) {
+      if (!isStemmaError(error) || error.code !== 'store-damaged') throw error;
+      // Start again: the file holds only what the input files have.
+      rmSync(path);
+      this.#connection = openWithTables(path);
+    }
   }
 
   /**
@@ -137,7 +156,7 @@ export class StagedGraph {
 
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
     this.#connection.close();
-    // Windows refuses while the driver holds the file; the next import empties it.
+    // Ignore a failure: the next import reuses or empties the file.
     if (!keep) await rm(this.#connection.location).catch(() => undefined);
   }
 }

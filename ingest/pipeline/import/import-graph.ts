@@ -26,7 +26,7 @@ export interface ImportOptions {
   /** Takes a part of a larger graph: citations that lead out of it are left out and counted. */
   readonly slice?: {
     readonly read: ReadGraph;
-    /** Differs between slices that may differ. */
+    /** Identifies the selection: an interrupted import resumes only with the same key. */
     readonly key: string;
   };
   readonly onProgress?: (progress: ImportProgress) => void;
@@ -54,15 +54,18 @@ export async function importGraph(
   const files = await Promise.all(paths.map((path) => openFile(path, options)));
   const { outside, untitled, ...report } = await stores.library.alone('importing', async () => {
     const staged = new StagedGraph(stagingFiles(stores.library.location)[slice === undefined ? 'whole' : 'slice']);
-    let stored: Required<ImportReport> | undefined;
+    // After a failure, keep the file if it saves reading a snapshot again, or shows that storing has begun.
+    let keep = slice !== undefined;
     try {
       await stageFiles(staged, files, options);
-      stored = await storeStaged(stores, staged, name, (papers, citations) =>
+      keep = true;
+      const stored = await storeStaged(stores, staged, name, (papers, citations) =>
         onProgress?.({ step: 'store', papers, citations }),
       );
+      keep = false;
       return stored;
     } finally {
-      await staged.close({ keep: stored === undefined && staged.count('files') > 0 });
+      await staged.close({ keep: keep && staged.count('files') > 0 });
     }
   });
   if (report.papers === 0) throw nothingIn(paths, options);

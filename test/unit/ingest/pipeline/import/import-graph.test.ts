@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -192,6 +193,20 @@ describe('importing a ready graph', () => {
     store.library.copyInto(backup);
     await importGraph(store, Object.values(await files(csv)), { name: 'mine' });
     expect((await restoreLibrary(store.library.location, backup, new Date())).formerFile).not.toBeNull();
+  });
+
+  it('replaces a damaged staging file', async () => {
+    const store = await temporaryStores();
+    await writeFile(`${store.library.location}.import`, 'no database'.repeat(20));
+    await importGraph(store, Object.values(await files(csv)), { name: 'mine' });
+    expect(await contents(store)).toEqual(expected);
+  });
+
+  it('leaves no staging file when its second file is refused', async () => {
+    const store = await temporaryStores();
+    const paths = Object.values(await files({ ...csv, 'citations.csv': 'citing,cited\nraft\n' }));
+    await expect(importGraph(store, paths, { name: 'mine' })).rejects.toThrow('line 2');
+    expect(existsSync(`${store.library.location}.import`)).toBe(false);
   });
 
   it('papers without any citation stay through later ingests', async () => {
