@@ -1,4 +1,4 @@
-/** What the graph does not know of the papers behind an answer, for standard error; null when it knows all. */
+/** Notes for standard error on what an answer may lack; each is null when nothing is missing. */
 import type { Subject } from '../graph/index.ts';
 
 interface Completeness {

@@ -17,7 +17,7 @@ export interface Division {
   readonly runs: number;
 }
 
-/** More take minutes. By citations, each paper of a short list would be a subject of its own, with its references. */
+/** Divide by likeness for this many recorded papers. More would take minutes; short lists need it, or each paper becomes a subject. */
 const likenessFor = { fewest: 4, most: 5000 } as const;
 
 /** Dividing more papers than this by their citations takes longer than a reader waits. */

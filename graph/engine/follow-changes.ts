@@ -62,7 +62,7 @@ export async function followChanges(store: GraphStore, held: HeldGraph): Promise
   return { graph, numberOf, followFacts };
 }
 
-/** What people add or delete in Neo4j Browser is in no note, but shows in the counts. */
+/** Compares the counts, because `changedSince` does not report edits made in Neo4j Browser. */
 async function isEditedByHand(store: GraphStore, { paperCount, citationCount }: CitationGraph): Promise<boolean> {
   if (store.kind !== 'neo4j') return false;
   const { papers, citations } = await store.size();

@@ -109,7 +109,7 @@ export class GraphHolder {
         this.#loading = undefined;
       });
       const loaded = await this.#loading;
-      // All who waited would else be answered in one turn.
+      // Yield, so that the questions that waited for this load do not block the event loop together.
       await nextTurn();
       // A load that was under way may have begun before the change that this request has seen.
       if (loaded.version >= version) return loaded;

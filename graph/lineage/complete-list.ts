@@ -69,7 +69,7 @@ function votes(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pap
     }
     const { papers, weights } = scores;
     for (let i = 0; i < papers.length; i++) {
-      // The fourth root: `**` takes ten times as long.
+      // Take the fourth root by two square roots, which is faster than `** 0.25`.
       weights[papers[i]!]! /= Math.sqrt(Math.sqrt(citationOffsets[papers[i]! + 1]! - citationOffsets[papers[i]!]!));
     }
     for (const [citing, vote] of strongest) scores.add(citing, vote);

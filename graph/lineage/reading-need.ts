@@ -14,7 +14,7 @@ const steps = 3;
 const perStep = 0.5;
 /** Parcels of need smaller than this are dropped: they would reach most of the graph and change nothing. */
 const smallestParcel = 5e-4;
-/** Papers that each part of the need keeps: a famous paper is cited beside a hundred thousand others. */
+/** How many papers `leanOn` and `citedBeside` return at most. */
 const mostNeeded = 1000;
 
 const weightOfKind = {

@@ -6,7 +6,7 @@ import type { TitleWords } from './title-words.ts';
 
 /** By word: twice the references that have it, plus one if the paper itself has it. All zero between calls. */
 let counts = new Uint32Array();
-/** Of 0, 1, 2 … */
+/** Caches `Math.log(n)` at index n. */
 const logarithms: number[] = [];
 
 export class ReferenceTitles {

@@ -36,7 +36,7 @@ export function studyOrder(graph: CitationGraph, facts: PaperFacts, papers: read
   return order;
 }
 
-/** Without a year of its own, the one that its neighbours suggest. */
+/** Falls back to the year imputed from the paper's neighbours. */
 function yearOf({ years, times }: CitationGraph, paper: number): number {
   const year = years[paper]!;
   if (year !== unknownYear) return year;

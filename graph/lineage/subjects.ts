@@ -27,7 +27,7 @@ const usualResolution = 1.2;
 /** Subjects smaller than this, or than this part of all, join the nearest. */
 const smallest = 4;
 const smallestPart = 0.03;
-/** Among fewer papers, two make a subject. */
+/** Below this many papers in all, a subject needs only two. */
 const fewPapers = 20;
 
 /** The subject of each of `papers`, by its place; numbered by size, largest first. */

@@ -13,7 +13,7 @@ const candidates = 300;
 const perStep = 0.85;
 /** A chain is worth so much less for each paper in between that a better one has already. */
 const perRepeat = 0.3;
-/** What a step counts that has no stated reason, though other references of the same paper have one. */
+/** The weight of a citation without a stated reason, when other references of the same paper have one. */
 const unstated = 0.5;
 /** A chain that is worth less than this part of the best one tells nothing: some step of it hardly matters. */
 const leastPart = 1 / 3;

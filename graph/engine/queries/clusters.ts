@@ -13,7 +13,7 @@ import { listedPapers } from './field.ts';
 
 /** Named of each subject. */
 const keyPapers = 6;
-/** Of each subject of a whole field, beside the papers of reading lists. */
+/** How many of its most cited papers a subject lists in a large graph. */
 const mostMembers = 500;
 /** The most cited papers of all are named too: a picture of the field needs their subjects. */
 const mostDrawn = 3000;
@@ -74,7 +74,7 @@ export async function clustersOf(
   };
 }
 
-/** Chooses the papers that the answer names of a subject: all, or of a whole field the most cited and those of reading lists. */
+/** Chooses which papers of a subject to list: all of them, or in a large graph the most cited and those on reading lists. */
 async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(papers: number[]) => number[]> {
   if (loaded.graph.paperCount <= mostDivided) return (papers) => papers;
   const drawn = mostCitedOf(loaded.graph, [...loaded.graph.ids.keys()], mostDrawn);

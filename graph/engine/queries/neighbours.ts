@@ -15,7 +15,7 @@ export interface NeighboursQuery {
   readonly order?: 'id' | 'strength';
 }
 
-/** Compared by strength beyond those that are shown. */
+/** How many extra candidates to rank by strength, beyond the limit. */
 const mostCompared = 200;
 
 /**

@@ -92,7 +92,7 @@ class Neo4jStore implements GraphStore {
   /** Not in the transaction of the other changes. The origin goes first, so that what is left when this stops is filled again. */
   async #clear(): Promise<Pick<StoreStats, 'papers' | 'citations'>> {
     const size = await this.size();
-    // Counted now: a run that is killed later would leave no sign that papers went.
+    // Raise the version first, so that readers reload even if this process is killed while it deletes.
     await this.#connection.write((transaction) =>
       transaction.run(cypher.forgetOrigin, { steps: Math.sign(size.papers) }),
     );

@@ -8,7 +8,7 @@ import type { GraphChanges } from '../graph-store.ts';
 import { texts } from './properties.ts';
 import type { Writing } from './writing.ts';
 
-/** Every transaction writes them all again. */
+/** Keep the notes small: every transaction rewrites them. */
 const most = { papers: 5_000, versions: 100 } as const;
 
 export const recentChanges =

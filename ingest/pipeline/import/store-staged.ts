@@ -41,7 +41,7 @@ export async function storeStaged(
     for (const papers of staged.papers()) await write((library) => run.writePapers(library, papers));
     for (const links of staged.links()) await write((library) => run.writeLinks(library, links));
   };
-  // Neo4j takes everything at once several times faster, so nobody lets it follow before the end.
+  // Neo4j is updated once, at the end. Hold the lock until then, so that no other process copies a half-stored import.
   await (followsEach ? writeAll() : stores.library.alone('following', writeAll));
   const { repeated, untitled } = staged.leftOut();
   return { ...run.counts, repeatedPapers: run.counts.repeatedPapers + repeated, untitled };
