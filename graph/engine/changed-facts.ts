@@ -3,6 +3,7 @@ import type { CitationGraph } from '../lineage/citation-graph.ts';
 import { CitationStrength } from '../lineage/citation-strength.ts';
 import { joinedRows } from '../lineage/compressed-rows.ts';
 import { joinedNames } from '../lineage/name-index.ts';
+import type { Steps } from '../lineage/steps.ts';
 import { joinedTitleWords, wordIndex } from '../lineage/title-words.ts';
 import type { KnownPapers } from './load-facts.ts';
 
@@ -17,7 +18,7 @@ export interface Renumbering {
 }
 
 /** @param fresh facts of the papers that were read anew, on the new graph */
-export function changedFacts(known: KnownPapers, fresh: KnownPapers, renumbering: Renumbering): KnownPapers {
+export function* changedFacts(known: KnownPapers, fresh: KnownPapers, renumbering: Renumbering): Steps<KnownPapers> {
   const { former, graph, numberOf, formerOf } = renumbering;
   const isKept = (paper: number): boolean => formerOf[paper]! >= 0;
   const keptSet = (papers: ReadonlySet<number>) =>
@@ -27,20 +28,22 @@ export function changedFacts(known: KnownPapers, fresh: KnownPapers, renumbering
     const kept = [...all].map(([paper, value]) => [numberOf[paper]!, value] as const);
     return new Map([...kept.filter(([paper]) => paper >= 0 && isKept(paper)), ...more]);
   };
-  const readAnew = new Set<number>();
-  formerOf.forEach((place, paper) => {
-    if (place < 0) readAnew.add(paper);
-  });
   const strength = new CitationStrength(graph, fresh.strength);
-  strength.addFrom(new CitationStrength(former, known.strength), numberOf, readAnew);
-  const names = (kind: keyof KnownPapers['names']) => joinedNames(known.names[kind], fresh.names[kind], formerOf);
-  const titles = joinedTitleWords([known.titles, fresh.titles], graph.paperCount, (paper) =>
-    isKept(paper) ? [0, formerOf[paper]!] : [1, paper],
-  );
+  strength.addFrom(new CitationStrength(former, known.strength), numberOf, isKept);
+  yield;
+  const names = { ...known.names };
+  for (const kind of ['shortNames', 'beginnings', 'topics'] as const) {
+    names[kind] = joinedNames(known.names[kind], fresh.names[kind], formerOf);
+    yield;
+  }
+  const titles = joinedTitleWords(known.titles, fresh.titles, formerOf);
+  yield;
   const adds = joinedMap(known.adds, fresh.adds);
+  const contents = wordIndex(titles, adds);
+  yield;
   return {
     titles,
-    contents: wordIndex(titles, adds),
+    contents,
     adds,
     explains: joinedSet(known.explains, fresh.explains),
     surveys: joinedSet(known.surveys, fresh.surveys),
@@ -48,6 +51,6 @@ export function changedFacts(known: KnownPapers, fresh: KnownPapers, renumbering
     notes: joinedMap(known.notes, fresh.notes),
     isReadable: fresh.isReadable.map((own, paper) => (isKept(paper) ? known.isReadable[formerOf[paper]!]! : own)),
     strength: strength.arrays,
-    names: { shortNames: names('shortNames'), beginnings: names('beginnings'), topics: names('topics') },
+    names,
   };
 }

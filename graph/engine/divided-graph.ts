@@ -3,8 +3,9 @@
  * known only from citations goes where most of its neighbours are; a larger graph is divided by its citations.
  * Of a whole field, the most cited papers are divided by likeness, and the others follow their references.
  */
-import { type CitationGraph, paperFlags, timesCited } from '../lineage/citation-graph.ts';
+import { type CitationGraph, recordedPapers, timesCited } from '../lineage/citation-graph.ts';
 import { type ClusterStability, clusterStability, compareRuns } from '../lineage/cluster-stability.ts';
+import { identity } from '../lineage/compressed-rows.ts';
 import type { Clustering } from '../lineage/leiden.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
 import { mostCited } from '../lineage/ranked-papers.ts';
@@ -30,10 +31,14 @@ export interface DividedGraph extends Pick<ClusterStability, 'best' | 'meanAri' 
 }
 
 export function dividedGraph(graph: CitationGraph, facts: PaperFacts, query: Division): DividedGraph {
-  const recorded = [...graph.ids.keys()].filter((paper) => (graph.flags[paper]! & paperFlags.stub) === 0);
+  const recorded = [...recordedPapers(graph)];
   const isField = graph.paperCount > mostDivided;
   const papers = isField
-    ? mostCitedOf(graph, recorded.length < likenessFor.fewest ? [...graph.ids.keys()] : recorded, standingForField)
+    ? mostCitedOf(
+        graph,
+        recorded.length < likenessFor.fewest ? [...identity(graph.paperCount)] : recorded,
+        standingForField,
+      )
     : recorded;
   if (papers.length < likenessFor.fewest || papers.length > likenessFor.most) {
     return clusterStability(graph, query, query.runs);
@@ -52,7 +57,7 @@ export function dividedGraph(graph: CitationGraph, facts: PaperFacts, query: Div
 /** Oldest first. */
 export function mostCitedOf(graph: CitationGraph, papers: readonly number[], limit: number): number[] {
   const citations = (paper: number) => timesCited(graph, paper);
-  return mostCited(new Uint32Array(papers), limit, citations, (paper) => graph.ids[paper]!).sort((a, b) => a - b);
+  return mostCited(new Uint32Array(papers), limit, citations, graph.ids).sort((a, b) => a - b);
 }
 
 /** Papers without neighbours in any subject make one more, the last. */

@@ -4,14 +4,12 @@
  * own, or refused.
  */
 
-import { buildFromTopology } from '../lineage/build-graph.ts';
-import type { CitationGraph } from '../lineage/citation-graph.ts';
-import { TopologyCollector } from '../lineage/collect-topology.ts';
-import { type PaperNumbers, paperNumbers } from '../lineage/paper-numbers.ts';
+import { timesCited } from '../lineage/citation-graph.ts';
 import { isStemmaError, StemmaError } from '../model/errors.ts';
 import type { GraphStore, StoreStats } from '../store/graph-store.ts';
 import { followChanges } from './follow-changes.ts';
-import { type KnownPapers, readKnownPapers, toFacts } from './load-facts.ts';
+import { fitsStore, type HeldGraph, readHeldGraph } from './held-graph.ts';
+import { toFacts } from './load-facts.ts';
 import { type LoadedGraph, StaleGraphError } from './loaded-graph.ts';
 import { type NamedPapers, readNamedPapers } from './names/paper-names.ts';
 import { nextTurn } from './next-turn.ts';
@@ -26,12 +24,6 @@ export type Need =
   /** The whole graph: the question is refused with this reason. */
   | { readonly whole: string };
 
-/** Where arrays and facts are kept for the next start. */
-export interface GraphSnapshots {
-  readonly graph: SnapshotFile<CitationGraph>;
-  readonly papers: SnapshotFile<KnownPapers>;
-}
-
 export interface HolderOptions {
   /** A graph with more citations than this is not held. */
   readonly maxCitations: number;
@@ -45,17 +37,19 @@ const quietMs = 60_000;
 
 export class GraphHolder {
   readonly #store: GraphStore;
-  readonly #snapshots: GraphSnapshots | undefined;
+  readonly #snapshot: SnapshotFile | undefined;
   readonly #options: HolderOptions;
   #size: (Pick<StoreStats, 'papers' | 'citations'> & { readonly version: number }) | undefined;
   #loaded: LoadedGraph | undefined;
   #loading: Promise<LoadedGraph> | undefined;
-  #known: { readonly papers: KnownPapers; readonly version: number } | undefined;
+  #held: HeldGraph | undefined;
+  /** False until the counts of a graph from the snapshot have agreed with the store's. */
+  #isChecked = false;
   #saving: { readonly save: () => void; readonly timer: NodeJS.Timeout } | undefined;
 
-  constructor(store: GraphStore, snapshots: GraphSnapshots | undefined, options: HolderOptions) {
+  constructor(store: GraphStore, snapshot: SnapshotFile | undefined, options: HolderOptions) {
     this.#store = store;
-    this.#snapshots = snapshots;
+    this.#snapshot = snapshot;
     this.#options = options;
   }
 
@@ -63,8 +57,7 @@ export class GraphHolder {
   async warmUp(): Promise<{ readonly papers: number; readonly citations: number }> {
     const size = await this.#sizeAt(await this.#store.version());
     if (this.#isTooLarge(size)) return { papers: size.papers, citations: size.citations };
-    const { graph, facts } = await this.#whole();
-    await facts([]);
+    const { graph } = await this.#whole();
     return { papers: graph.paperCount, citations: graph.citationCount };
   }
 
@@ -87,6 +80,8 @@ export class GraphHolder {
     if ('whole' in need) throw refusal(need.whole, size, maxCitations);
     // Arrays of when the graph was smaller would only take memory from now on.
     this.#loaded = undefined;
+    this.#held = undefined;
+    this.#isChecked = false;
     return need.scope({ store: this.#store, version, limits, reason: reasonFor(size, maxCitations), signal });
   }
 
@@ -146,72 +141,56 @@ export class GraphHolder {
     }
   }
 
-  /** What is held follows the store's changes; only where it cannot, the snapshot or all of the store is read. */
   async #load(): Promise<LoadedGraph> {
     const version = await this.#store.version();
-    const held = this.#loaded;
-    const followed = held === undefined ? null : await followChanges(this.#store, held);
-    const known = this.#known?.version === held?.version ? this.#known?.papers : undefined;
-    if (followed !== null) {
-      const papers = known === undefined ? undefined : await followed.followFacts(known);
-      this.#known = papers && { papers, version };
-      this.#saveLater(followed.graph, version);
-      return this.#hold(followed.graph, followed.numberOf, version);
-    }
-    const graph = (await this.#snapshots?.graph.read(version)) ?? (await this.#build(version));
-    return this.#hold(graph, paperNumbers(graph.ids), version);
-  }
-
-  #hold(graph: CitationGraph, numberOf: PaperNumbers, version: number): LoadedGraph {
-    const { citationOffsets } = graph;
-    const citationCount = (paper: number): number => citationOffsets[paper + 1]! - citationOffsets[paper]!;
-    const papers = once(() => this.#knownPapers(version, graph, numberOf));
-    const facts = once(async () => toFacts(graph, await papers()));
-    const names = async () => ({
-      ...(await papers()).names,
-      notes: (await papers()).notes,
-      ids: graph.ids,
-      citationCount,
-    });
-    this.#loaded = { graph, version, numberOf, citationCount, facts, names, scope: null };
+    this.#held = (await this.#follow(version)) ?? (await this.#readAll(version));
+    const { graph, known } = this.#held;
+    const citationCount = (paper: number): number => timesCited(graph, paper);
+    const facts = toFacts(graph, known);
+    const names = async () => ({ ...known.names, notes: known.notes, ids: graph.ids, citationCount });
+    this.#loaded = { graph, version, citationCount, facts: async () => facts, names, scope: null };
     return this.#loaded;
   }
 
-  async #knownPapers(version: number, graph: CitationGraph, numberOf: PaperNumbers): Promise<KnownPapers> {
-    if (this.#known?.version === version) return this.#known.papers;
-    const kept = await this.#snapshots?.papers.read(version);
-    const papers = kept ?? (await readKnownPapers(this.#store, graph, numberOf));
-    this.#known = { papers, version };
-    if (kept === undefined && (await this.#store.version()) === version) this.#snapshots?.papers.write(papers, version);
-    return papers;
+  /** Brings the held graph, or else the snapshot, up to date. Returns null if the whole store has to be read. */
+  async #follow(version: number): Promise<HeldGraph | null> {
+    const former = this.#held ?? (await this.#snapshot?.read());
+    if (former === undefined || former.version > version) return null;
+    const held = former.version === version ? former : await followChanges(this.#store, former, version);
+    if (held === null) return null;
+    if (!this.#isChecked || this.#store.kind === 'neo4j') {
+      this.#isChecked = await fitsStore(held, this.#store);
+      // Counts prove nothing while the store changes. The next load compares them again.
+      if (!this.#isChecked && (await this.#store.version()) === version) return null;
+    }
+    if (held !== former) this.#saveLater(held);
+    return held;
   }
 
-  /** Changes come in rows, and a snapshot of each would cost more than following it. */
-  #saveLater(graph: CitationGraph, version: number): void {
+  async #readAll(version: number): Promise<HeldGraph> {
+    const held = await readHeldGraph(this.#store, version);
+    this.#isChecked = true;
+    clearTimeout(this.#saving?.timer);
+    this.#saving = undefined;
+    this.#snapshot?.write(held);
+    return held;
+  }
+
+  /** Waits for a pause, because an ingest makes many changes in a row. */
+  #saveLater(held: HeldGraph): void {
     clearTimeout(this.#saving?.timer);
     const save = () => {
       this.#saving = undefined;
-      this.#snapshots?.graph.write(graph, version);
-      if (this.#known?.version === version) this.#snapshots?.papers.write(this.#known.papers, version);
+      this.#snapshot?.write(held);
     };
     this.#saving = { save, timer: setTimeout(save, quietMs).unref() };
   }
 
-  async #build(version: number): Promise<CitationGraph> {
-    const collector = new TopologyCollector();
-    for await (const batch of this.#store.topology()) collector.addAll(batch);
-    const { graph } = buildFromTopology(collector.finish());
-    // When the store changed meanwhile, the next question loads again, and that is worth keeping.
-    if ((await this.#store.version()) === version) this.#snapshots?.graph.write(graph, version);
-    return graph;
-  }
-
-  /** Writes the snapshots now, if they lack changes. */
+  /** Writes the snapshot now, if it lacks changes. */
   async save(): Promise<void> {
     clearTimeout(this.#saving?.timer);
     this.#saving?.save();
-    await this.#snapshots?.graph.settled();
-    await this.#snapshots?.papers.settled();
+    await this.#snapshot?.settled();
   }
 
   async close(): Promise<void> {
@@ -220,16 +199,4 @@ export class GraphHolder {
     });
     await this.save();
   }
-}
-
-/** Does the work when first asked, and again only after it failed. */
-function once<T>(work: () => Promise<T>): () => Promise<T> {
-  let result: Promise<T> | undefined;
-  return () => {
-    result ??= work().catch((error: unknown) => {
-      result = undefined;
-      throw error;
-    });
-    return result;
-  };
 }

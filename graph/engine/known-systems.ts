@@ -2,11 +2,15 @@
 
 import type { System } from '../model/system.ts';
 import type { GraphStore } from '../store/graph-store.ts';
+import { noIndex } from './names/title-index.ts';
 import { nextTurn } from './next-turn.ts';
 import { paperTitled } from './queries/search.ts';
 
-/** Links to papers that the graph does not have stay as they are: by title. */
-export async function knownSystems(store: GraphStore, systems: readonly System[]): Promise<System[]> {
+/**
+ * Links to papers that the graph does not have stay as they are: by title.
+ * @param index spares the search for titles that no paper can have
+ */
+export async function knownSystems(store: GraphStore, systems: readonly System[], index = noIndex): Promise<System[]> {
   const ids = new Set(systems.map(({ id }) => id));
   const named = new Set(
     systems.flatMap(({ paper, from, partition }) =>
@@ -16,7 +20,7 @@ export async function knownSystems(store: GraphStore, systems: readonly System[]
   const papers = [...named].filter((name) => !ids.has(name));
   const found = new Map(await store.resolve(papers));
   for (const title of papers) {
-    if (found.has(title)) continue;
+    if (found.has(title) || (await index.lacksTitle(title))) continue;
     await nextTurn();
     const paper = await paperTitled(store, title);
     if (paper !== undefined) found.set(title, paper.id);

@@ -4,7 +4,6 @@ import { CitationStrength, type StrengthArrays } from '../lineage/citation-stren
 import type { CompressedRows } from '../lineage/compressed-rows.ts';
 import { growingUint32 } from '../lineage/growing-arrays.ts';
 import type { PaperFacts, PaperNotes } from '../lineage/paper-facts.ts';
-import type { PaperNumbers } from '../lineage/paper-numbers.ts';
 import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../lineage/title-words.ts';
 import type { Citation } from '../model/citation.ts';
 import { fold } from '../model/folding.ts';
@@ -32,36 +31,26 @@ export interface KnownPapers {
 }
 
 /** Of the whole graph. Papers that the arrays do not know yet are passed over: the next question loads both anew. */
-export async function readKnownPapers(
-  store: GraphStore,
-  graph: CitationGraph,
-  numberOf: PaperNumbers,
-): Promise<KnownPapers> {
-  const collector = new FactsCollector(graph, numberOf);
+export async function readKnownPapers(store: GraphStore, graph: CitationGraph): Promise<KnownPapers> {
+  const collector = new FactsCollector(graph);
   for await (const batch of store.allPapers()) collector.addPapers(batch);
   for await (const batch of store.influences()) collector.addCitations(batch);
   return collector.finish();
 }
 
 /** Facts of some papers and of the citations among them. */
-export async function factsOf(
-  store: GraphStore,
-  graph: CitationGraph,
-  numberOf: PaperNumbers,
-  papers: readonly number[],
-): Promise<PaperFacts> {
-  const ids = papers.map((paper) => graph.ids[paper]!);
+export async function factsOf(store: GraphStore, graph: CitationGraph, papers: readonly number[]): Promise<PaperFacts> {
+  const ids = papers.map((paper) => graph.ids.at(paper));
   const stored = (await store.papers(ids)).values();
-  return toFacts(graph, collectedFacts(graph, numberOf, stored, await store.citationsAmong(ids)));
+  return toFacts(graph, collectedFacts(graph, stored, await store.citationsAmong(ids)));
 }
 
 export function collectedFacts(
   graph: CitationGraph,
-  numberOf: PaperNumbers,
   papers: Iterable<StoredPaper>,
   citations: Iterable<Citation>,
 ): KnownPapers {
-  const collector = new FactsCollector(graph, numberOf);
+  const collector = new FactsCollector(graph);
   collector.addPapers(papers);
   collector.addCitations(citations);
   return collector.finish();
@@ -86,7 +75,7 @@ const surveying = /\b(?:survey|overview|SoK|state of the art)\b/i;
 const surveyVenue = /\bsurveys\b/i;
 
 class FactsCollector {
-  readonly #numberOf: PaperNumbers;
+  readonly #ids: CitationGraph['ids'];
   readonly #titles: (string | null)[];
   readonly #authors: AuthorNumbers;
   readonly #notes = new Map<number, PaperNotes>();
@@ -97,8 +86,8 @@ class FactsCollector {
   readonly #isReadable: Uint8Array;
   readonly #strength: CitationStrength;
 
-  constructor(graph: CitationGraph, numberOf: PaperNumbers) {
-    this.#numberOf = numberOf;
+  constructor(graph: CitationGraph) {
+    this.#ids = graph.ids;
     this.#titles = new Array<string | null>(graph.paperCount).fill(null);
     this.#authors = new AuthorNumbers(graph.paperCount);
     this.#isReadable = new Uint8Array(graph.paperCount);
@@ -107,7 +96,7 @@ class FactsCollector {
 
   addPapers(papers: Iterable<StoredPaper>): void {
     for (const paper of papers) {
-      const number = this.#numberOf.get(paper.id);
+      const number = this.#ids.numberOf(paper.id);
       if (number === undefined) continue;
       this.#titles[number] = [paper.title, ...paper.shortNames].join(' ');
       if (explaining.test(paper.title)) this.#explains.add(number);
@@ -126,7 +115,7 @@ class FactsCollector {
   addCitations(citations: Iterable<Citation>): void {
     for (const { citing, cited, ...influence } of citations) {
       if (influence.mentions === undefined && influence.how === undefined) continue;
-      const [newer, older] = [this.#numberOf.get(citing), this.#numberOf.get(cited)];
+      const [newer, older] = [this.#ids.numberOf(citing), this.#ids.numberOf(cited)];
       if (newer !== undefined && older !== undefined) this.#strength.set(newer, older, influence);
     }
   }
@@ -143,7 +132,7 @@ class FactsCollector {
       notes: this.#notes,
       isReadable: this.#isReadable,
       strength: this.#strength.arrays,
-      names: this.#names.finish(titles.paperCount),
+      names: this.#names.finish(this.#titles.length),
     };
   }
 }
@@ -184,5 +173,5 @@ function authorNumber(name: string): number | readonly [] {
   const key = `${last} ${initial}`;
   let hash = 0x811c9dc5;
   for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
-  return hash >>> 0;
+  return hash >>> 1;
 }

@@ -2,18 +2,15 @@
 import type { Scope } from '../answers/paper.ts';
 import type { CitationGraph } from '../lineage/citation-graph.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
-import type { PaperNumbers } from '../lineage/paper-numbers.ts';
 import type { NamedPapers } from './names/paper-names.ts';
 
 export interface LoadedGraph {
   readonly graph: CitationGraph;
   /** The store's change counter that the arrays are not older than. */
   readonly version: number;
-  /** The number of each paper, by id. */
-  readonly numberOf: PaperNumbers;
   /** Papers of the whole graph that cite this one, also those that a scope leaves out. */
   readonly citationCount: (paper: number) => number;
-  /** What is known of papers beside who cites whom: of all, or on a scope of `papers` alone. Loaded when first asked for. */
+  /** What is known of papers beside who cites whom: of all, or on a scope of `papers` alone. */
   readonly facts: (papers: readonly number[]) => Promise<PaperFacts>;
   /** What papers are called: of the whole graph. */
   readonly names: () => Promise<NamedPapers>;
@@ -31,7 +28,7 @@ export class StaleGraphError extends Error {}
 
 /** @throws StaleGraphError when the arrays do not know the paper yet */
 export function numberOf(loaded: LoadedGraph, id: string): number {
-  const number = loaded.numberOf.get(id);
+  const number = loaded.graph.ids.numberOf(id);
   if (number === undefined) throw new StaleGraphError(id);
   return number;
 }

@@ -16,7 +16,7 @@ export class NumberedPapers {
 
   /** @throws StaleGraphError when one of them was merged away meanwhile */
   static async fetch(store: GraphStore, loaded: LoadedGraph, numbers: Iterable<number>): Promise<NumberedPapers> {
-    const ids = [...new Set(numbers)].map((number) => idOf(loaded, number));
+    const ids = [...new Set(numbers)].map((number) => loaded.graph.ids.at(number));
     const stored = await store.papers(ids);
     const papers = ids.map((id): [string, Paper] => {
       const paper = stored.get(id);
@@ -31,7 +31,7 @@ export class NumberedPapers {
   }
 
   id(number: number): string {
-    return this.#loaded.graph.ids[number]!;
+    return this.#loaded.graph.ids.at(number);
   }
 
   ids(numbers: readonly number[]): string[] {
@@ -42,10 +42,4 @@ export class NumberedPapers {
   all(): Paper[] {
     return [...this.#papers.values()].sort(byYearThenId);
   }
-}
-
-function idOf({ graph }: LoadedGraph, number: number): string {
-  const id = graph.ids[number];
-  if (id === undefined) throw new RangeError(`${number} is not the number of a paper (0 to ${graph.paperCount - 1}).`);
-  return id;
 }

@@ -1,4 +1,4 @@
-/** Opens the engine: it owns the store, the arrays and the snapshot files beside them. */
+/** Opens the engine: it owns the store, the arrays and the snapshot file beside them. */
 import type { MainPathAnswer } from '../answers/paths.ts';
 import type { System } from '../model/system.ts';
 import { understand } from '../questions/understand.ts';
@@ -18,7 +18,6 @@ import { clusterTurns } from './cluster-turns.ts';
 import type { Engine, EngineOptions } from './engine.ts';
 import { findPapers } from './find-papers.ts';
 import { GraphHolder } from './graph-holder.ts';
-import { factsSnapshot, graphSnapshot } from './graph-snapshot.ts';
 import { knownSystems } from './known-systems.ts';
 import type { LoadedGraph } from './loaded-graph.ts';
 import { findSubjects } from './names/find-subjects.ts';
@@ -60,27 +59,24 @@ export function openEngine({
   clusterElsewhere,
   library,
 }: EngineOptions): Engine {
-  const snapshots =
-    snapshotDir === undefined
-      ? undefined
-      : {
-          graph: openSnapshotFile(store, snapshotDir, graphSnapshot, onWarning),
-          papers: openSnapshotFile(store, snapshotDir, factsSnapshot, onWarning),
-        };
-  const holder = new GraphHolder(store, snapshots, { maxCitations, scopeLimits });
+  const snapshot = snapshotDir === undefined ? undefined : openSnapshotFile(store, snapshotDir, onWarning);
+  const holder = new GraphHolder(store, snapshot, { maxCitations, scopeLimits });
   /** Of the whole collection. */
   const mainPaths = new VersionCache<MainPathAnswer>(8);
+  const titles = async (signal?: AbortSignal) => {
+    const onWhole: OnWholeGraph = (answer) => holder.consistently({ whole: wholeGraphOnly.subjects }, answer, signal);
+    return (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store);
+  };
   const systemsByVersion = new VersionCache<readonly System[]>(1);
   const systemsIn = ({ version }: Pick<LoadedGraph, 'version'>) =>
-    systemsByVersion.get(version, '', () => knownSystems(store, systems));
+    systemsByVersion.get(version, '', async () => knownSystems(store, systems, await titles()));
   const things = new VersionCache<NamedThings>(1);
   const namesOfGraph = async (signal: AbortSignal | undefined): Promise<GraphNames> => {
     const version = await store.version();
     const named = await things.get(version, '', async () =>
       NamedThings.of(store, await systemsIn({ version }), await holder.names()),
     );
-    const onWhole: OnWholeGraph = (answer) => holder.consistently({ whole: wholeGraphOnly.subjects }, answer, signal);
-    return new GraphNames(store, named, (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store));
+    return new GraphNames(store, named, await titles(signal));
   };
   const clusters = clusterTurns(store, clusterElsewhere, () => holder.save());
   return {
@@ -161,11 +157,13 @@ export function openEngine({
     mainPath: (query, signal) => {
       const whole = { ...mainPathDefaults, ...query };
       const isOfAll = whole.ids.length === 0 && whole.between === undefined;
-      const answer = (loaded: LoadedGraph) => mainPathOf(store, loaded, whole);
+      const answer = (loaded: LoadedGraph, left = signal) => mainPathOf(store, loaded, whole, left);
       return holder.consistently(
         collectionNeed(store, query),
         (loaded) =>
-          isOfAll ? mainPaths.get(loaded.version, JSON.stringify(whole), () => answer(loaded), signal) : answer(loaded),
+          isOfAll
+            ? mainPaths.get(loaded.version, JSON.stringify(whole), (left) => answer(loaded, left), signal)
+            : answer(loaded),
         signal,
       );
     },

@@ -3,7 +3,6 @@
  * as of a whole graph.
  */
 import { buildGraph } from '../lineage/build-graph.ts';
-import { paperNumbers } from '../lineage/paper-numbers.ts';
 import { dateSpan, readPublicationDate } from '../lineage/publication-date.ts';
 import type { NeighbourDirection } from '../model/citation.ts';
 import type { GraphStore, PaperOutline } from '../store/graph-store.ts';
@@ -178,20 +177,18 @@ export class ScopeCollector {
       // Circles are cut where the whole graph cuts them.
       { timesCited: this.#outlines.map(({ counts }) => counts.citations) },
     );
-    const outlines = built.ids.map((id) => this.outline(this.placeOf(id)));
+    const outlines = Array.from(built.ids, (id) => this.outline(this.placeOf(id)));
     const totals = {
       references: Uint32Array.from(outlines, ({ counts }) => counts.references),
       citations: Uint32Array.from(outlines, ({ counts }) => counts.citations),
     };
     const graph = { ...built, totals };
-    const numberOf = paperNumbers(graph.ids);
     return {
       graph,
       version,
-      numberOf,
       citationCount: (number) => outlines[number]!.counts.citations,
       names: () => readNamedPapers(this.#store),
-      facts: (papers) => factsOf(this.#store, graph, numberOf, papers),
+      facts: (papers) => factsOf(this.#store, graph, papers),
     };
   }
 }

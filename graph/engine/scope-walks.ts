@@ -53,8 +53,8 @@ export async function chainScope(request: ScopeRequest, ends: readonly [string, 
   while (back.canStep && forth.canStep) {
     await (back.cost <= forth.cost ? back : forth).step();
     if (!back.meets(forth)) continue;
-    const { graph, numberOf: numbers } = collector.build(request.version);
-    const [a, b] = ends.map((id) => numbers.get(id)!) as [number, number];
+    const { graph } = collector.build(request.version);
+    const [a, b] = ends.map((id) => graph.ids.numberOf(id)!) as [number, number];
     const found = distance(graph, Math.max(a, b), Math.min(a, b));
     if (found >= 0 && back.steps + forth.steps >= found + detour) break;
   }
@@ -107,7 +107,7 @@ export async function aroundScope(
   isCut ||= collector.cutAt !== null;
   const cut = isCut ? ' More lies around them than was looked at.' : '';
   const loaded = finished(collector, request, { cut, approximate: new Set(approximate) });
-  const near = [...places, ...references].map((place) => loaded.numberOf.get(collector.outline(place).id)!);
+  const near = [...places, ...references].map((place) => loaded.graph.ids.numberOf(collector.outline(place).id)!);
   const facts = loaded.facts([...new Set([...near, ...mostCitedWithin(loaded.graph)])]);
   return { ...loaded, facts: () => facts };
 }

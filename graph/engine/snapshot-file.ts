@@ -1,68 +1,60 @@
 /**
- * What was made from the whole store, kept in files beside the database, which makes a start take milliseconds. They are only
- * a cache: a damaged file, or one of another store or version, is ignored and replaced.
+ * Keeps the held graph in a file beside the database, so that a start need not read the whole store. The file is only a cache: one
+ * that is damaged or does not fit the store is ignored and replaced.
  */
-import { createHash } from 'node:crypto';
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { createHash, randomUUID } from 'node:crypto';
+import { mkdir, open, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { GraphStore } from '../store/graph-store.ts';
+import type { HeldGraph } from './held-graph.ts';
+import { encodeSnapshot, openSnapshot } from './snapshot-bytes.ts';
 
-export interface SnapshotFile<T> {
-  /** What was made from this version of the store; undefined when the file does not have it. */
-  read(version: number): Promise<T | undefined>;
+export interface SnapshotFile {
+  /** Returns what was last written for this store and library. It may be older than the store. */
+  read(): Promise<HeldGraph | undefined>;
   /** Writes in the background; a failure is a warning. */
-  write(value: T, version: number): void;
+  write(held: HeldGraph): void;
   /** Resolves when nothing is being written. */
   settled(): Promise<void>;
 }
 
-export type Opened<T> =
-  | { readonly ok: true; readonly value: T }
-  /** Without a reason it is only of another stamp. */
-  | { readonly ok: false; readonly reason?: string };
-
-/** How one kind of value becomes bytes. `stamp` says what it was made from. */
-export interface SnapshotKind<T> {
-  readonly extension: string;
-  encode(value: T, stamp: string): Uint8Array;
-  open(bytes: ArrayBuffer, stamp: string): Opened<T>;
-}
-
+/** Raise this with each change to the shape of `HeldGraph`. */
+const format = 5;
 /** Temporary files older than this were left by a killed process. */
 const abandonedMs = 3_600_000;
 
-export function openSnapshotFile<T>(
+export function openSnapshotFile(
   store: GraphStore,
   folder: string,
-  kind: SnapshotKind<T>,
   onWarning: (message: string) => void,
-): SnapshotFile<T> {
-  const name = `${fingerprint(store)}.${kind.extension}`;
+): SnapshotFile {
+  const name = `${fingerprint(store)}.snapshot`;
   const file = join(folder, name);
+  const stamp = async () => `${fingerprint(store)} ${(await store.origin())?.library}`;
   let writing: Promise<void> = Promise.resolve();
 
-  async function save(value: T, version: number): Promise<void> {
+  async function save(held: HeldGraph): Promise<void> {
     try {
-      const bytes = kind.encode(value, await stampOf(store, version));
+      const parts = encodeSnapshot({ stamp: await stamp(), held }, format);
       await mkdir(folder, { recursive: true });
-      await replaceFile(folder, name, bytes);
+      await replaceFile(folder, name, parts);
     } catch (error) {
       onWarning(`The snapshot ${file} could not be written: ${messageOf(error)}. The next start will take longer.`);
     }
   }
 
   return {
-    async read(version) {
+    async read() {
       const bytes = await readIfThere(file, onWarning);
       if (bytes === undefined) return undefined;
-      const opened = kind.open(bytes, await stampOf(store, version));
-      if (opened.ok) return opened.value;
+      const opened = openSnapshot<{ stamp: string; held: HeldGraph }>(bytes, format);
+      if (opened.ok) return opened.value.stamp === (await stamp()) ? opened.value.held : undefined;
       if (opened.reason !== undefined) onWarning(`The snapshot ${file} is ignored: ${opened.reason}.`);
       return undefined;
     },
-    write(value, version) {
+    write(held) {
       // Write one after the other, so that the latest wins.
-      writing = writing.then(() => save(value, version));
+      writing = writing.then(() => save(held));
     },
     settled: () => writing,
   };
@@ -73,19 +65,11 @@ function fingerprint(store: GraphStore): string {
   return createHash('sha256').update(`${store.kind} ${store.location}`).digest('hex').slice(0, 24);
 }
 
-/**
- * What the arrays were made from. The counts tell a database that was put in the place of another of the same age.
- */
-async function stampOf(store: GraphStore, version: number): Promise<string> {
-  const { papers, citations } = await store.stats();
-  return `${fingerprint(store)} version ${version} papers ${papers} citations ${citations}`;
-}
-
 /** Replaces the file atomically. */
-async function replaceFile(folder: string, name: string, bytes: Uint8Array): Promise<void> {
-  const temporary = join(folder, `${name}.${process.pid}.tmp`);
+async function replaceFile(folder: string, name: string, parts: readonly Uint8Array[]): Promise<void> {
+  const temporary = join(folder, `${name}.${randomUUID()}.tmp`);
   try {
-    await writeFile(temporary, bytes);
+    await writeFile(temporary, parts);
     await rename(temporary, join(folder, name));
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => undefined);
@@ -106,14 +90,25 @@ async function removeAbandoned(file: string): Promise<void> {
 
 async function readIfThere(file: string, onWarning: (message: string) => void): Promise<ArrayBuffer | undefined> {
   try {
-    const { buffer, byteOffset, byteLength } = await readFile(file);
-    // A large file is read into memory of its own.
-    if (byteOffset === 0 && buffer.byteLength === byteLength) return buffer as ArrayBuffer;
-    return buffer.slice(byteOffset, byteOffset + byteLength) as ArrayBuffer;
+    return await readWhole(file);
   } catch (error) {
     const isAbsent = error instanceof Error && 'code' in error && error.code === 'ENOENT';
     if (!isAbsent) onWarning(`The snapshot ${file} cannot be read: ${messageOf(error)}.`);
     return undefined;
+  }
+}
+
+/** Reads in large pieces: `readFile` takes small ones and refuses files above 2 GB. */
+async function readWhole(file: string): Promise<ArrayBuffer> {
+  const handle = await open(file);
+  try {
+    const bytes = new ArrayBuffer((await handle.stat()).size);
+    for (let at = 0, read = 1; at < bytes.byteLength && read > 0; at += read) {
+      read = (await handle.read(new Uint8Array(bytes, at, Math.min(2 ** 28, bytes.byteLength - at)))).bytesRead;
+    }
+    return bytes;
+  } finally {
+    await handle.close();
   }
 }
 

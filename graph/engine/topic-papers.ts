@@ -42,7 +42,7 @@ export async function wordsAsTopic(loaded: LoadedGraph, text: string): Promise<r
   if (loaded.scope !== null) return [];
   const members = [...topicPapers(loaded.graph, await loaded.facts([]), text)];
   const typical = members.filter(([, weight]) => weight >= leastTypical).sort((a, b) => b[1] - a[1] || a[0] - b[0]);
-  return typical.map(([paper]) => loaded.graph.ids[paper]!);
+  return typical.map(([paper]) => loaded.graph.ids.at(paper));
 }
 
 function papersOfWords(
@@ -117,7 +117,7 @@ export async function subjectPapers(
     if (named.size > 0) return named;
   }
   if (papers.length === 0) throw nothingStandsFor(text);
-  const isCurrent = papers.every((id) => loaded.numberOf.has(id));
+  const isCurrent = papers.every((id) => loaded.graph.ids.numberOf(id) !== undefined);
   const ids = isCurrent ? papers : (await findPapers(store, papers)).map(({ id }) => id);
   return new Map(ids.map((id) => [numberOf(loaded, id), 1]));
 }

@@ -3,7 +3,7 @@ import type { Step } from '../answers/paths.ts';
 import type { CitationGraph } from '../lineage/citation-graph.ts';
 import type { DescentScore } from '../lineage/descent.ts';
 import type { PaperFacts } from '../lineage/paper-facts.ts';
-import { commonCount } from '../lineage/similar-papers.ts';
+import { commonCount } from '../lineage/sorted-numbers.ts';
 import { rowOf, walkRows } from '../lineage/walk-rows.ts';
 import type { Citation, CitationKind, Influence } from '../model/citation.ts';
 

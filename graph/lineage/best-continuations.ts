@@ -1,132 +1,112 @@
-/**
- * Owns how a main path goes on from each paper: across the heaviest citation, or along the way with the heaviest sum.
- * Neighbours ascend, so among equals the smallest is kept.
- */
+/** Finds how a main path goes on from each paper: along the way with the heaviest sum. Of equal ways, the smaller number wins. */
 import type { LineageDag } from './lineage-dag.ts';
 import {
   add,
   compareScaled,
-  multiply,
-  type ScaledNumber,
   type ScaledNumbers,
   scaledAt,
   scaledNumbers,
   scaleUp,
+  setScaled,
   tieTolerance,
 } from './scaled-numbers.ts';
-import type { SearchPathCounts } from './search-path-count.ts';
+import { type SearchPathCounts, searchPathWeight } from './search-path-count.ts';
 import { rowEnd, rowOf, rowStart, type WalkRows } from './walk-rows.ts';
 
 /** Stands where a path ends. */
-export const noPaper = 0xffffffff;
+export const noPaper = -1;
 
-export type TimeDirection = 'older' | 'newer';
-
-export interface BestContinuations {
-  /** Per paper: the next one on the heaviest way to a foundation (`older`) or a tip (`newer`). */
-  readonly next: Uint32Array;
+export interface Continuations {
+  /** Per paper: the next one on the heaviest way. */
+  readonly next: Int32Array;
   /** Per paper: the sum of the weights on that way. */
   readonly sums: ScaledNumbers;
 }
 
-/** A pass over papers in which all neighbours of a paper come before it. */
-interface Pass {
-  readonly rows: WalkRows;
-  readonly first: number;
-  readonly step: 1 | -1;
-  readonly count: number;
-  /** The weight of a citation is one number of the paper times the other of its neighbour. */
-  readonly own: ScaledNumbers;
-  readonly other: ScaledNumbers;
-}
+/** Ways are offered from the larger number to the smaller, so a later one wins if it is nearly as heavy. */
+const nearly = 1 - tieTolerance;
 
-/** The heaviest ways from all papers up to `last`: from the oldest on toward `older`, from the newest on toward `newer`. */
-export function bestContinuations(
-  dag: LineageDag,
-  counts: SearchPathCounts,
-  direction: TimeDirection,
-  last: number,
-): BestContinuations {
-  const newest = dag.paperCount - 1;
-  const { arriving, leaving } = counts;
-  const pass: Pass =
-    direction === 'older'
-      ? { rows: dag.references, first: 0, step: 1, count: last + 1, own: leaving, other: arriving }
-      : { rows: dag.citations, first: newest, step: -1, count: newest - last + 1, own: arriving, other: leaving };
-  const found = { next: new Uint32Array(dag.paperCount).fill(noPaper), sums: scaledNumbers(dag.paperCount) };
-  // No weight exceeds the number of all paths, so below the step of the exponent neither weights nor their sums, with luck, need one.
-  if (counts.total.exponent === 0 && continuePlainly(pass, found)) return found;
-  found.sums.mantissas.fill(0);
-  for (let i = 0, u = pass.first; i < pass.count; i++, u += pass.step) continueScaled(pass, u, found);
+/** Finds the heaviest way from each paper toward older ones, down to a foundation. */
+export function towardOlder({ paperCount, references }: LineageDag, counts: SearchPathCounts): Continuations {
+  const found = noContinuations(paperCount);
+  if (arePlain(counts, paperCount)) continueToOlder(references, counts, found);
+  else
+    for (let u = 0; u < paperCount; u++)
+      for (const cited of rowOf(references, u).toReversed()) offerScaled(counts, found, u, cited);
   return found;
 }
 
-/**
- * Without exponents; false when a sum needs one after all. Neighbours are looked at from the nearest in time, which mostly
- * has the heaviest sum, so that the comparison hardly ever surprises.
- */
-function continuePlainly({ rows, first, step, count, own, other }: Pass, { next, sums }: BestContinuations): boolean {
-  const { targets } = rows;
-  const owns = own.mantissas;
-  const others = other.mantissas;
-  const totals = sums.mantissas;
-  // Toward older papers the nearest is the largest: there a later one takes a tie, else a former one keeps it.
-  const tie = step > 0 ? 1 - tieTolerance : 1 + tieTolerance;
-  let largest = 0;
-  for (let i = 0, u = first; i < count; i++, u += step) {
-    const start = rowStart(rows, u);
-    const end = rowEnd(rows, u);
-    const factor = owns[u]!;
-    let best = 0;
-    let threshold = 0;
-    let chosen = noPaper;
-    let chosenSum = 0;
-    for (let e = step > 0 ? end - 1 : start; e >= start && e < end; e -= step) {
-      const v = targets[e]!;
-      const sum = factor * others[v]! + totals[v]!;
-      if (sum <= threshold) continue;
-      chosen = v;
-      chosenSum = sum;
-      if (sum <= best) continue;
-      best = sum;
-      threshold = sum * tie;
-    }
-    totals[u] = chosenSum;
-    next[u] = chosen;
-    if (best > largest) largest = best;
-  }
-  return largest < scaleUp;
-}
-
-/** The same for one paper, with exponents. */
-function continueScaled({ rows, own, other }: Pass, u: number, { next, sums }: BestContinuations): void {
-  const factor = scaledAt(own, u);
-  let best: ScaledNumber = { mantissa: 0, exponent: 0 };
-  next[u] = noPaper;
-  for (const v of rowOf(rows, u)) {
-    const sum = add(multiply(factor, scaledAt(other, v)), scaledAt(sums, v));
-    if (compareScaled(sum, best) <= 0) continue;
-    best = sum;
-    next[u] = v;
-  }
-  sums.mantissas[u] = best.mantissa;
-  sums.exponents[u] = best.exponent;
-}
-
-/** Per paper: the neighbour across its heaviest citation. */
-export function greedyContinuations(
-  dag: LineageDag,
+/** Finds the heaviest way toward newer papers, up to a tip, from each paper numbered `oldest` or above. */
+export function towardNewer(
+  { paperCount, references }: LineageDag,
   counts: SearchPathCounts,
-  direction: TimeDirection,
-): BestContinuations['next'] {
-  // The other factor of the weight is the same for all citations of one paper.
-  const [rows, numbers] = direction === 'older' ? [dag.references, counts.arriving] : [dag.citations, counts.leaving];
-  const next = new Uint32Array(dag.paperCount).fill(noPaper);
-  for (let u = 0; u < dag.paperCount; u++) {
-    for (const v of rowOf(rows, u)) {
-      const best = next[u]!;
-      if (best === noPaper || compareScaled(scaledAt(numbers, v), scaledAt(numbers, best)) > 0) next[u] = v;
+  oldest: number,
+): Continuations {
+  const found = noContinuations(paperCount);
+  if (arePlain(counts, paperCount)) continueToNewer(references, counts, found, oldest);
+  else
+    for (let u = paperCount - 1; u > oldest; u--)
+      for (const cited of rowOf(references, u)) offerScaled(counts, found, cited, u);
+  return found;
+}
+
+function noContinuations(paperCount: number): Continuations {
+  return { next: new Int32Array(paperCount).fill(noPaper), sums: scaledNumbers(paperCount) };
+}
+
+/** Whether sums need no exponent: no weight exceeds the total, and no way has more citations than there are papers. */
+function arePlain({ total }: SearchPathCounts, paperCount: number): boolean {
+  return total.exponent === 0 && total.mantissa * paperCount < scaleUp;
+}
+
+function continueToOlder(
+  rows: WalkRows,
+  counts: SearchPathCounts,
+  { next, sums: { mantissas: sums } }: Continuations,
+): void {
+  const { rowCount, targets } = rows;
+  const arriving = counts.arriving.mantissas;
+  for (let u = 0; u < rowCount; u++) {
+    const leaving = counts.leaving.mantissas[u]!;
+    const start = rowStart(rows, u);
+    let best = 0;
+    for (let e = rowEnd(rows, u) - 1; e >= start; e--) {
+      const cited = targets[e]!;
+      const sum = leaving * arriving[cited]! + sums[cited]!;
+      if (sum < nearly * best) continue;
+      best = sum;
+      next[u] = cited;
+    }
+    sums[u] = best;
+  }
+}
+
+function continueToNewer(
+  rows: WalkRows,
+  counts: SearchPathCounts,
+  { next, sums: { mantissas: sums } }: Continuations,
+  oldest: number,
+): void {
+  const { rowCount, targets } = rows;
+  const arriving = counts.arriving.mantissas;
+  for (let u = rowCount - 1; u > oldest; u--) {
+    const leaving = counts.leaving.mantissas[u]!;
+    const onward = sums[u]!;
+    const start = rowStart(rows, u);
+    for (let e = rowEnd(rows, u) - 1; e >= start && targets[e]! >= oldest; e--) {
+      const cited = targets[e]!;
+      const sum = leaving * arriving[cited]! + onward;
+      if (sum < nearly * sums[cited]!) continue;
+      sums[cited] = sum;
+      next[cited] = u;
     }
   }
-  return next;
+}
+
+/** Lets the way from one paper go on to its neighbour, unless a heavier one is known. Computes with exponents. */
+function offerScaled(counts: SearchPathCounts, { next, sums }: Continuations, from: number, to: number): void {
+  const sum = add(searchPathWeight(counts, Math.max(from, to), Math.min(from, to)), scaledAt(sums, to));
+  if (compareScaled(sum, scaledAt(sums, from)) < 0) return;
+  setScaled(sums, from, sum);
+  next[from] = to;
 }

@@ -4,9 +4,11 @@
  */
 import { type CitationGraph, paperFlags, unknownYear } from './citation-graph.ts';
 import { type PaperRow, type RawTopology, TopologyCollector } from './collect-topology.ts';
-import { type CompressedRows, transpose, transposeRenumbered, withoutLoopsAndRepeats } from './compressed-rows.ts';
+import { type CompressedRows, identity, renumberedRows, transpose, withoutLoopsAndRepeats } from './compressed-rows.ts';
 import { imputeYears } from './impute-years.ts';
 import { datePrecision, dateSpan, middleOfYear } from './publication-date.ts';
+import { atOnce, type Steps } from './steps.ts';
+import { type StringList, StringTable } from './string-table.ts';
 import { applyTimePolicy, type DatedPapers, type SetAsideCitation, type TimePolicyDecision } from './time-policy.ts';
 
 /**
@@ -60,23 +62,30 @@ export function buildGraph(rows: Iterable<PaperRow>, options: BuildOptions = {})
 
 /** Builds from collected papers. Cost: O(citations + papers log papers). */
 export function buildFromTopology(raw: RawTopology, options: BuildOptions = {}): BuiltGraph {
-  const timePolicy = options.timePolicy ?? 'on';
-  const { rows: references, loops, repeats } = withoutLoopsAndRepeats(raw.references);
-  const years = imputeYears(raw.years, references, transpose(references));
-  const times = raw.times.map((time, u) =>
-    Number.isNaN(time) && years[u] !== unknownYear ? middleOfYear(years[u]!) : time,
-  );
+  return atOnce(buildSteps(raw, options));
+}
+
+/** The same in steps. */
+export function* buildSteps(raw: RawTopology, { timePolicy = 'on', timesCited }: BuildOptions = {}): Steps<BuiltGraph> {
+  const { rows, loops, repeats } = withoutLoopsAndRepeats(raw.references);
+  yield;
+  const years = imputeYears(raw.years, rows);
+  const times = imputedTimes(raw.times, years);
+  yield;
   const byRank = rankByTime(times, raw.ids);
-  const ranked = renumberRows(references, byRank);
-  const { timesCited } = options;
+  yield;
+  const ranked = renumberedRows(rows, byRank);
+  yield;
   const cited = timesCited === undefined ? undefined : byRank.map((u) => timesCited[u]!);
   const decision =
-    timePolicy === 'on'
-      ? applyTimePolicy(ranked.references, datesByRank(raw, byRank), cited)
-      : undecided(byRank.length);
-  const finished = isIdentity(decision.numberOf) ? ranked : renumberRows(ranked.references, inverse(decision.numberOf));
+    timePolicy === 'on' ? yield* applyTimePolicy(ranked, datesByRank(raw, byRank), cited) : undecided(byRank.length);
   const order = compose(byRank, decision.numberOf);
-  const graph = assemble({ raw, times, imputedYears: years, order, ...finished, decision });
+  yield;
+  const references = isIdentity(decision.numberOf) ? ranked : renumberedRows(rows, order);
+  yield;
+  const citations = transpose(references);
+  yield;
+  const graph = assemble({ raw, times, imputedYears: years, order, references, citations, decision });
   let report: GraphReport | undefined;
   return {
     graph,
@@ -87,24 +96,27 @@ export function buildFromTopology(raw: RawTopology, options: BuildOptions = {}):
   };
 }
 
-/** Papers by time, undetermined last, then by id in code units. */
-function rankByTime(times: Float64Array, ids: readonly string[]): Uint32Array {
-  const keys = times.map((time) => (Number.isNaN(time) ? Number.POSITIVE_INFINITY : time));
-  const papers = new Array<number>(keys.length);
+function imputedTimes(known: Float64Array, years: Int16Array): Float64Array {
+  const times = known.slice();
+  for (let u = 0; u < times.length; u++) {
+    if (Number.isNaN(times[u]) && years[u] !== unknownYear) times[u] = middleOfYear(years[u]!);
+  }
+  return times;
+}
+
+/** Sorts papers by time, undetermined last, then by id. */
+function rankByTime(times: Float64Array, ids: StringList): Uint32Array {
+  const papers = new Array<number>(times.length);
   for (let u = 0; u < papers.length; u++) papers[u] = u;
   // An array, not a typed one: its sort makes use of what is in order already, as nearly all is after a change.
   papers.sort((a, b) => {
-    const first = keys[a]!;
-    const second = keys[b]!;
-    if (first !== second) return first < second ? -1 : 1;
-    return ids[a]! < ids[b]! ? -1 : ids[a]! > ids[b]! ? 1 : 0;
+    const first = times[a]!;
+    const second = times[b]!;
+    if (first < second) return -1;
+    if (first > second) return 1;
+    return Number(Number.isNaN(first)) - Number(Number.isNaN(second)) || ids.compare(a, b);
   });
-  return Uint32Array.from(papers);
-}
-
-function renumberRows(references: CompressedRows, oldOf: Uint32Array) {
-  const citations = transposeRenumbered(references, inverse(oldOf), oldOf);
-  return { references: transpose(citations), citations };
+  return new Uint32Array(papers);
 }
 
 function datesByRank(raw: RawTopology, byRank: Uint32Array): DatedPapers {
@@ -114,11 +126,14 @@ function datesByRank(raw: RawTopology, byRank: Uint32Array): DatedPapers {
     lastDays: new Int32Array(count),
     unsure: new Uint8Array(count),
   };
+  let span: readonly [number, number] = [0, 0];
   for (let rank = 0; rank < count; rank++) {
     const u = byRank[rank]!;
-    const [first, last] = dateSpan(raw.years[u]!, raw.times[u]!, raw.precisions[u]!);
-    dates.firstDays[rank] = first;
-    dates.lastDays[rank] = last;
+    const before = byRank[Math.max(0, rank - 1)]!;
+    const isSameDate = rank > 0 && raw.times[u] === raw.times[before] && raw.precisions[u] === raw.precisions[before];
+    if (!isSameDate) span = dateSpan(raw.years[u]!, raw.times[u]!, raw.precisions[u]!);
+    dates.firstDays[rank] = span[0];
+    dates.lastDays[rank] = span[1];
     dates.unsure[rank] = raw.years[u] === unknownYear ? 1 : 0;
   }
   return dates;
@@ -139,10 +154,8 @@ function assemble({ raw, times, imputedYears, order, references, citations, deci
   const flags = new Uint8Array(count);
   const years = new Int16Array(count);
   const orderedTimes = new Float64Array(count);
-  const ids = new Array<string>(count);
   for (let paper = 0; paper < count; paper++) {
     const u = order[paper]!;
-    ids[paper] = raw.ids[u]!;
     years[paper] = raw.years[u]!;
     orderedTimes[paper] = times[u]!;
     const precision = raw.precisions[u];
@@ -164,7 +177,7 @@ function assemble({ raw, times, imputedYears, order, references, citations, deci
     years,
     times: orderedTimes,
     flags,
-    ids,
+    ids: new StringTable(raw.ids.pick(order)),
   };
 }
 
@@ -221,13 +234,7 @@ function decisionByNumber({
 }
 
 function undecided(count: number): TimePolicyDecision {
-  return { numberOf: Uint32Array.from({ length: count }, (_, u) => u), setAside: () => [], mutualGroups: [] };
-}
-
-function inverse(permutation: Uint32Array): Uint32Array {
-  const result = new Uint32Array(permutation.length);
-  for (let i = 0; i < permutation.length; i++) result[permutation[i]!] = i;
-  return result;
+  return { numberOf: identity(count), setAside: () => [], mutualGroups: [] };
 }
 
 function isIdentity(permutation: Uint32Array): boolean {

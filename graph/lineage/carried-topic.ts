@@ -1,6 +1,7 @@
 /** Finds the papers that carry a topic, in whatever spelling. */
 import { findName, isFirstName, type NameIndex, papersOfName, writtenName } from './name-index.ts';
 import { mostCited } from './ranked-papers.ts';
+import type { StringList } from './string-table.ts';
 
 export interface CarriedTopic {
   /** In the spelling that most papers have. */
@@ -17,7 +18,7 @@ export interface PapersWithTopics {
   readonly topics: NameIndex;
   /** Papers that a curator has described; they stand for their topics however seldom they are cited. */
   readonly notes: { has(paper: number): boolean };
-  readonly ids: readonly string[];
+  readonly ids: StringList;
   readonly citationCount: (paper: number) => number;
 }
 
@@ -33,12 +34,11 @@ export function carriedTopic(
   const spellings = findName(topics, text).sort((a, b) => size(b) - size(a));
   if (spellings.length === 0) return undefined;
   const all = spellings.map((name) => papersOfName(topics, name)).reduce(union);
-  const idOf = (paper: number) => ids[paper]!;
-  const kept = mostCited(all, mostOfTopic, (paper) => citationCount(paper) + (notes.has(paper) ? ids.length : 0), idOf);
+  const kept = mostCited(all, mostOfTopic, (paper) => citationCount(paper) + (notes.has(paper) ? ids.length : 0), ids);
   return {
     name: writtenName(topics, spellings[0]!),
     total: all.length,
-    papers: mostCited(new Uint32Array(kept), mostOfTopic, citationCount, idOf),
+    papers: mostCited(new Uint32Array(kept), mostOfTopic, citationCount, ids),
     isMainOf: (paper) => spellings.some((name) => isFirstName(topics, paper, name)),
   };
 }

@@ -4,8 +4,8 @@
  */
 import { type CitationGraph, paperFlags, unknownYear } from './citation-graph.ts';
 import type { PaperRow, RawTopology } from './collect-topology.ts';
-import { growingUint32 } from './growing-arrays.ts';
 import { datePrecision, readPublicationDate } from './publication-date.ts';
+import { stringList } from './string-table.ts';
 
 export interface TopologyChange {
   /** Papers of the former graph that changed or went, by number. */
@@ -19,35 +19,33 @@ export interface TopologyChange {
 /** @returns the papers, and the former number of each that stayed; these come first */
 export function changedTopology(
   graph: CitationGraph,
-  numberOf: (id: string) => number | undefined,
   change: TopologyChange,
 ): { readonly topology: RawTopology; readonly stayed: Uint32Array } {
   const { touched, papers } = change;
-  const stayed = papersBut(graph.paperCount, touched);
-  const count = stayed.length + papers.length;
+  const all = papersBut(graph.paperCount + papers.length, touched);
+  const count = all.length;
+  const stayed = all.subarray(0, count - papers.length);
   const topology = {
-    ids: new Array<string>(count),
+    ids: graph.ids.pick(all, stringList(papers.map(({ id }) => id))),
     years: new Int16Array(count),
     times: new Float64Array(count),
     precisions: new Uint8Array(count),
     flags: new Uint8Array(count),
-    references: changedReferences(graph, numberOf, stayed, change),
+    references: changedReferences(graph, stayed, change),
     unreadableDates: 0,
   };
   for (let place = 0; place < stayed.length; place++) {
     const paper = stayed[place]!;
     const year = graph.years[paper]!;
-    topology.ids[place] = graph.ids[paper]!;
     topology.years[place] = year;
     // What was supposed for a paper without a year may be another time now.
     topology.times[place] = year === unknownYear ? Number.NaN : graph.times[paper]!;
     topology.precisions[place] = precisionOf(year, graph.flags[paper]!);
     topology.flags[place] = graph.flags[paper]! & paperFlags.stub;
   }
-  papers.forEach(({ id, year, publishedOn, stub }, at) => {
+  papers.forEach(({ year, publishedOn, stub }, at) => {
     const place = stayed.length + at;
     const date = readPublicationDate(year, publishedOn);
-    topology.ids[place] = id;
     topology.years[place] = date.year;
     topology.times[place] = date.time;
     topology.precisions[place] = date.precision;
@@ -70,8 +68,7 @@ function precisionOf(year: number, flags: number): number {
 }
 
 function changedReferences(
-  { paperCount, referenceOffsets, referenceTargets }: CitationGraph,
-  numberOf: (id: string) => number | undefined,
+  { paperCount, ids, referenceOffsets, referenceTargets }: CitationGraph,
   stayed: Uint32Array,
   { papers, citations }: TopologyChange,
 ): RawTopology['references'] {
@@ -81,27 +78,28 @@ function changedReferences(
     places[paper] = place + 1;
   });
   const ofChanged = new Map(papers.map(({ id }, at) => [id, stayed.length + at]));
-  const placeOf = (id: string): number => ofChanged.get(id) ?? (places[numberOf(id) ?? paperCount] ?? 0) - 1;
-  const added = new Map<number, number[]>();
+  const placeOf = (id: string): number => ofChanged.get(id) ?? (places[ids.numberOf(id) ?? paperCount] ?? 0) - 1;
+  const added = new Map<number, Set<number>>();
   for (const { citing, cited } of citations) {
     const [from, to] = [placeOf(citing), placeOf(cited)];
     if (from < 0 || to < 0) continue;
-    const row = added.get(from);
-    if (row === undefined) added.set(from, [to]);
-    else row.push(to);
+    added.set(from, (added.get(from) ?? new Set<number>()).add(to));
   }
   const offsets = new Uint32Array(stayed.length + papers.length + 1);
-  const targets = growingUint32();
+  const targets = new Uint32Array(referenceTargets.length + citations.length);
+  let size = 0;
   for (let place = 0; place < offsets.length - 1; place++) {
-    const paper = stayed[place];
-    const [start, end] = paper === undefined ? [0, 0] : [referenceOffsets[paper]!, referenceOffsets[paper + 1]!];
-    for (let e = start; e < end; e++) {
-      const cited = places[referenceTargets[e]!]!;
-      if (cited > 0) targets.push(cited - 1);
+    if (place < stayed.length) {
+      const end = referenceOffsets[stayed[place]! + 1]!;
+      for (let e = referenceOffsets[stayed[place]!]!; e < end; e++) {
+        const cited = places[referenceTargets[e]!]!;
+        if (cited > 0) targets[size++] = cited - 1;
+      }
     }
     // Changed papers have the last places, so that rows stay ascending.
-    for (const cited of added.get(place)?.sort((a, b) => a - b) ?? []) targets.push(cited);
-    offsets[place + 1] = targets.length;
+    const more = added.get(place);
+    if (more !== undefined) for (const cited of Uint32Array.from(more).sort()) targets[size++] = cited;
+    offsets[place + 1] = size;
   }
-  return { offsets, targets: targets.toArray() };
+  return { offsets, targets: targets.subarray(0, size) };
 }

@@ -11,6 +11,8 @@
  * citations are the back of its row (sources > u); `walk-rows.ts` finds the border. Loops and repeats are never in the arrays; they are counted on load.
  * No Node API here: the browser runs the same code.
  */
+import type { StringTable } from './string-table.ts';
+
 export interface CitationGraph {
   readonly paperCount: number;
   readonly citationCount: number;
@@ -27,7 +29,7 @@ export interface CitationGraph {
   /** Bit set, see `paperFlags`. */
   readonly flags: Uint8Array;
   /** The store's id of each paper. */
-  readonly ids: readonly string[];
+  readonly ids: StringTable;
   /** Only of a part of a larger graph: how much each paper cites, and how often it is cited, in all of that graph. */
   readonly totals?: { readonly references: Uint32Array; readonly citations: Uint32Array };
 }
@@ -35,6 +37,37 @@ export interface CitationGraph {
 /** How often a paper is cited, also by papers that this part of a graph lacks. */
 export function timesCited({ totals, citationOffsets }: CitationGraph, paper: number): number {
   return totals === undefined ? citationOffsets[paper + 1]! - citationOffsets[paper]! : totals.citations[paper]!;
+}
+
+/** How many papers it cites, also those that this part of a graph lacks. */
+export function referenceCount({ totals, referenceOffsets }: CitationGraph, paper: number): number {
+  return totals === undefined ? referenceOffsets[paper + 1]! - referenceOffsets[paper]! : totals.references[paper]!;
+}
+
+/** Counts the references and citations of a paper that the arrays hold. */
+export function degreeOf({ referenceOffsets, citationOffsets }: CitationGraph, paper: number): number {
+  return (
+    referenceOffsets[paper + 1]! - referenceOffsets[paper]! + citationOffsets[paper + 1]! - citationOffsets[paper]!
+  );
+}
+
+/** All papers that it cites, ascending: a view. */
+export function referencesOf({ referenceOffsets, referenceTargets }: CitationGraph, paper: number): Uint32Array {
+  return referenceTargets.subarray(referenceOffsets[paper]!, referenceOffsets[paper + 1]!);
+}
+
+/** All papers that cite it, ascending: a view. */
+export function citersOf({ citationOffsets, citationSources }: CitationGraph, paper: number): Uint32Array {
+  return citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
+}
+
+/** The papers that are no stubs, ascending. */
+export function recordedPapers({ flags }: Pick<CitationGraph, 'flags'>): Uint32Array {
+  const papers = new Uint32Array(flags.length);
+  let count = 0;
+  for (let paper = 0; paper < flags.length; paper++)
+    if ((flags[paper]! & paperFlags.stub) === 0) papers[count++] = paper;
+  return papers.subarray(0, count);
 }
 
 export const unknownYear = -32768;

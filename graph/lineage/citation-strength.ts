@@ -4,6 +4,7 @@
  */
 import type { CitationKind, Influence, MentionPlace } from '../model/citation.ts';
 import type { CitationGraph } from './citation-graph.ts';
+import { lowerBound } from './sorted-numbers.ts';
 
 /** A mention where a paper says what it rests on counts more than one in passing. */
 const weightOfPlace: Readonly<Record<MentionPlace, number>> = {
@@ -78,17 +79,18 @@ export class CitationStrength {
   /**
    * Takes over what was known of a former graph's citations.
    * @param numberOf the number here of each of its papers; -1: none
-   * @param except papers of this graph whose references were read anew
+   * @param isKept false for papers of this graph whose references were read again
    */
-  addFrom(former: CitationStrength, numberOf: Int32Array, except: ReadonlySet<number>): void {
+  addFrom(former: CitationStrength, numberOf: Int32Array, isKept: (paper: number) => boolean): void {
     const { paperCount, referenceOffsets, referenceTargets } = former.#graph;
     const { citationCount } = this.#graph;
     if (former.#mentions === undefined && former.#kinds === undefined) return;
     for (let paper = 0; paper < paperCount; paper++) {
       const citing = numberOf[paper]!;
-      if (citing < 0 || except.has(citing)) continue;
+      if (citing < 0 || !isKept(citing)) continue;
       for (let e = referenceOffsets[paper]!; e < referenceOffsets[paper + 1]!; e++) {
-        const [mentions, kind] = [former.#mentions?.[e] ?? 0, former.#kinds?.[e] ?? 0];
+        const mentions = former.#mentions?.[e] ?? 0;
+        const kind = former.#kinds?.[e] ?? 0;
         const at = mentions === 0 && kind === 0 ? -1 : this.#find(citing, numberOf[referenceTargets[e]!]!);
         if (at < 0) continue;
         if (mentions > 0) {
@@ -138,16 +140,9 @@ export class CitationStrength {
 
   #find(citing: number, cited: number): number {
     const { referenceOffsets, referenceTargets } = this.#graph;
-    let low = referenceOffsets[citing]!;
-    let high = referenceOffsets[citing + 1]! - 1;
-    while (low <= high) {
-      const middle = (low + high) >>> 1;
-      const found = referenceTargets[middle]!;
-      if (found === cited) return middle;
-      if (found < cited) low = middle + 1;
-      else high = middle - 1;
-    }
-    return -1;
+    const end = referenceOffsets[citing + 1]!;
+    const at = lowerBound(referenceTargets, referenceOffsets[citing]!, end, cited);
+    return at < end && referenceTargets[at] === cited ? at : -1;
   }
 }
 

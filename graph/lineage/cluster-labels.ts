@@ -7,8 +7,10 @@
  * alone, terms of two and three words weigh double, because a lone word says little; a term that is part of a better one,
  * or holds one, is dropped, and so is one that mostly stands within a longer one ("distributed file" in "distributed file system").
  */
+
 import { type CitationGraph, paperFlags } from './citation-graph.ts';
 import { stopWords } from './cluster-stop-words.ts';
+import { identity } from './compressed-rows.ts';
 import { compareByAge } from './ranked-papers.ts';
 
 export interface ClusterLabel {
@@ -42,7 +44,7 @@ export function clusterLabels(
   texts: readonly (string | null)[],
   options: LabelOptions = {},
 ): ClusterLabel[] {
-  const among = options.among ?? [...graph.ids.keys()];
+  const among = options.among ?? [...identity(graph.paperCount)];
   const counted = countTerms(clusterOf, clusterCount, texts, among);
   const papers = keyPapers(graph, clusterOf, clusterCount, among, options.papers ?? 3);
   return papers.map((key, cluster) => ({

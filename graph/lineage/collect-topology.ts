@@ -7,6 +7,7 @@ import { paperFlags } from './citation-graph.ts';
 import type { CompressedRows } from './compressed-rows.ts';
 import { growingFloat64, growingInt16, growingUint8, growingUint32 } from './growing-arrays.ts';
 import { readPublicationDate } from './publication-date.ts';
+import { type StringList, stringList } from './string-table.ts';
 
 /** What lineage needs of one paper. */
 export interface PaperRow {
@@ -24,7 +25,7 @@ export interface PaperRow {
 
 /** Papers as they came: numbered in the order of arrival, nothing imputed, loops and repeats still in. */
 export interface RawTopology {
-  readonly ids: readonly string[];
+  readonly ids: StringList;
   readonly years: Int16Array;
   /** Middle of each date; NaN when unknown. */
   readonly times: Float64Array;
@@ -74,7 +75,7 @@ export class TopologyCollector {
     offsets.set(this.#ends.toArray(), 1);
     toArrivalNumbers(this.#handles.toArray(), this.#ids, { offsets, targets });
     return {
-      ids: this.#ids,
+      ids: stringList(this.#ids),
       years: this.#years.toArray(),
       times: this.#times.toArray(),
       precisions: this.#precisions.toArray(),

@@ -6,18 +6,18 @@
  * ways, and the words of the titles. What the first pass finds joins the list for a second one. Of the first 20 papers found
  * from ten of a survey, .66 stand in that survey too; with co-citation and coupling .55.
  */
-import type { CitationGraph } from './citation-graph.ts';
+import { type CitationGraph, degreeOf } from './citation-graph.ts';
 import { searchTitles } from './title-search.ts';
-import type { WordIndex } from './title-words.ts';
+import { type WordIndex, wordsOfPaper } from './title-words.ts';
 import { type PaperWeight, type WeightSums, withSums } from './weighted-papers.ts';
 
-const voters = 1500;
+const voters = 800;
 const listLength = 500;
-const heaviestWords = 40;
+const heaviestWords = 25;
 /** What the ranking by titles counts beside one of the others: by itself it finds what has the right name and nobody reads. */
 const shareOfTitles = 0.7;
 const joining = 40;
-const smallestParcel = 1e-6;
+const smallestParcel = 5e-6;
 
 /** Papers with scores, best first, at most 500; the given ones stand among them. The weights of `given` add up to 1. */
 export function completeList(
@@ -51,9 +51,8 @@ function votes(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pap
   const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
   const strongest = withSums(graph, (agreement) => {
     for (const [paper, weight] of list) {
-      const [start, end] = [citationOffsets[paper]!, citationOffsets[paper + 1]!];
-      const share = weight / Math.log(2 + end - start);
-      for (let e = start; e < end; e++) agreement.add(citationSources[e]!, share);
+      const citations = citationOffsets[paper + 1]! - citationOffsets[paper]!;
+      agreement.addRow(citationOffsets, citationSources, paper, weight / Math.log(2 + citations));
     }
     const { papers, weights } = agreement;
     for (let i = 0; i < papers.length; i++) {
@@ -63,18 +62,18 @@ function votes(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pap
     return agreement.heaviest(graph, voters);
   });
   return withSums(graph, (scores) => {
-    for (const [citing, vote] of strongest) {
-      const end = referenceOffsets[citing + 1]!;
-      for (let e = referenceOffsets[citing]!; e < end; e++) scores.add(referenceTargets[e]!, vote);
-    }
-    const { papers, weights } = scores;
-    for (let i = 0; i < papers.length; i++) {
-      // Take the fourth root by two square roots, which is faster than `** 0.25`.
-      weights[papers[i]!]! /= Math.sqrt(Math.sqrt(citationOffsets[papers[i]! + 1]! - citationOffsets[papers[i]!]!));
-    }
+    for (const [citing, vote] of strongest) scores.addRow(referenceOffsets, referenceTargets, citing, vote);
+    discountFame(scores, citationOffsets);
     for (const [citing, vote] of strongest) scores.add(citing, vote);
     return scores.heaviest(graph, listLength);
   });
+}
+
+/** Divides each weight by the fourth root of the paper's citations. */
+function discountFame({ papers, weights }: WeightSums, citationOffsets: Uint32Array): void {
+  for (let i = 0; i < papers.length; i++) {
+    weights[papers[i]!]! /= Math.sqrt(Math.sqrt(citationOffsets[papers[i]! + 1]! - citationOffsets[papers[i]!]!));
+  }
 }
 
 /** Where a walk of one and two steps from the list ends, along references and citations alike. */
@@ -94,21 +93,16 @@ function walk(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pape
 
 function step(graph: CitationGraph, paper: number, weight: number, reached: WeightSums): void {
   const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
-  const [references, lastReference] = [referenceOffsets[paper]!, referenceOffsets[paper + 1]!];
-  const [citations, lastCitation] = [citationOffsets[paper]!, citationOffsets[paper + 1]!];
-  const parcel = weight / (lastReference - references + lastCitation - citations);
+  const parcel = weight / degreeOf(graph, paper);
   if (parcel < smallestParcel) return;
-  for (let e = references; e < lastReference; e++) reached.add(referenceTargets[e]!, parcel);
-  for (let e = citations; e < lastCitation; e++) reached.add(citationSources[e]!, parcel);
+  reached.addRow(referenceOffsets, referenceTargets, paper, parcel);
+  reached.addRow(citationOffsets, citationSources, paper, parcel);
 }
 
 function alikeTitles(graph: CitationGraph, titles: WordIndex, list: readonly PaperWeight[]): readonly PaperWeight[] {
-  const { offsets, targets } = titles.ofPaper;
   const weights = new Map<number, number>();
   for (const [paper, weight] of list) {
-    for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) {
-      weights.set(targets[e]!, (weights.get(targets[e]!) ?? 0) + weight);
-    }
+    for (const word of wordsOfPaper(titles, paper)) weights.set(word, (weights.get(word) ?? 0) + weight);
   }
   const most = [...weights].sort((a, b) => b[1] - a[1] || a[0] - b[0]).slice(0, heaviestWords);
   return withSums(graph, (scores) => {

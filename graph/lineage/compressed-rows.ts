@@ -1,7 +1,9 @@
 /**
  * Compressed sparse rows: row u holds targets[offsets[u]] … targets[offsets[u + 1] - 1]. Owns building, turning around
- * and renumbering them; all by counting, so that sorted rows cost nothing extra.
+ * and renumbering them.
  */
+import { lowerBound } from './sorted-numbers.ts';
+
 export interface CompressedRows {
   /** One more than there are rows. */
   readonly offsets: Uint32Array;
@@ -23,25 +25,44 @@ export function transpose({ offsets, targets }: CompressedRows, count = offsets.
   return { offsets: turned, targets: sources };
 }
 
-/**
- * The arcs from the other end under new numbers: `numberOf[old]` is the new number and `oldOf` its inverse. Rows of the
- * result are ascending.
- */
-export function transposeRenumbered(rows: CompressedRows, numberOf: Uint32Array, oldOf: Uint32Array): CompressedRows {
-  const { offsets, targets } = rows;
-  const count = oldOf.length;
-  // Renumbered once and read twice: the look-ups are what costs, not the memory for them.
-  const renumbered = new Uint32Array(targets.length);
-  for (let e = 0; e < targets.length; e++) renumbered[e] = numberOf[targets[e]!]!;
-  const turned = countTargets(count, renumbered);
-  const cursor = turned.slice(0, count);
-  const sources = new Uint32Array(targets.length);
-  for (let u = 0; u < count; u++) {
-    const old = oldOf[u]!;
-    const end = offsets[old + 1]!;
-    for (let e = offsets[old]!; e < end; e++) sources[cursor[renumbered[e]!]!++] = u;
+/** Gives the same arcs new numbers; `oldOf` has the old number of each. Rows of the result are ascending. */
+export function renumberedRows(rows: CompressedRows, oldOf: Uint32Array): CompressedRows {
+  const numberOf = inverse(oldOf);
+  const offsets = new Uint32Array(rows.offsets.length);
+  const targets = new Uint32Array(rows.targets.length);
+  const oldTargets = rows.targets;
+  let size = 0;
+  for (let u = 0; u < oldOf.length; u++) {
+    const end = rows.offsets[oldOf[u]! + 1]!;
+    for (let e = rows.offsets[oldOf[u]!]!; e < end; e++) targets[size++] = numberOf[oldTargets[e]!]!;
+    offsets[u + 1] = size;
   }
-  return { offsets: turned, targets: sources };
+  for (let u = 0; u < oldOf.length; u++) sortRow(targets, offsets[u]!, offsets[u + 1]!);
+  return { offsets, targets };
+}
+
+/** Sorts short rows by insertion, which takes one pass if they are in order already. */
+function sortRow(targets: Uint32Array, start: number, end: number): void {
+  if (end - start > 200) targets.subarray(start, end).sort();
+  for (let e = start + 1; e < end; e++) {
+    const value = targets[e]!;
+    let at = e;
+    for (; at > start && targets[at - 1]! > value; at--) targets[at] = targets[at - 1]!;
+    targets[at] = value;
+  }
+}
+
+/** The numbers from 0 to `count` - 1. */
+export function identity(count: number): Uint32Array {
+  const numbers = new Uint32Array(count);
+  for (let i = 0; i < count; i++) numbers[i] = i;
+  return numbers;
+}
+
+export function inverse(permutation: Uint32Array): Uint32Array {
+  const result = new Uint32Array(permutation.length);
+  for (let i = 0; i < permutation.length; i++) result[permutation[i]!] = i;
+  return result;
 }
 
 /** Row u is row `formerOf[u]` of `known`, or row u of `fresh` where that is -1. */
@@ -94,28 +115,13 @@ function areClean({ offsets, targets }: CompressedRows): boolean {
 
 /** Where in `targets` the entries of ascending row u that are larger than u begin. */
 export function firstAbove({ offsets, targets }: CompressedRows, u: number): number {
-  let low = offsets[u]!;
-  let high = offsets[u + 1]!;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (targets[middle]! < u) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return lowerBound(targets, offsets[u]!, offsets[u + 1]!, u);
 }
 
 /** Does ascending row u hold v? */
-export function rowHolds(rows: CompressedRows, u: number, v: number): boolean {
-  let low = rows.offsets[u]!;
-  let high = rows.offsets[u + 1]!;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const found = rows.targets[middle]!;
-    if (found === v) return true;
-    if (found < v) low = middle + 1;
-    else high = middle;
-  }
-  return false;
+export function rowHolds({ offsets, targets }: CompressedRows, u: number, v: number): boolean {
+  const at = lowerBound(targets, offsets[u]!, offsets[u + 1]!, v);
+  return at < offsets[u + 1]! && targets[at] === v;
 }
 
 function countTargets(count: number, targets: Uint32Array): Uint32Array {

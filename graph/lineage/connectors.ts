@@ -3,19 +3,14 @@
  * ways one step longer. A paper counts by the part of those ways that runs through it, divided by the logarithm of its
  * degree, so that hubs, which connect everything, do not win.
  */
-import { type CitationGraph, unknownYear } from './citation-graph.ts';
-import type { CompressedRows } from './compressed-rows.ts';
-import { growingUint32 } from './growing-arrays.ts';
+import { type CitationGraph, degreeOf } from './citation-graph.ts';
+import { type CompressedRows, identity, transpose } from './compressed-rows.ts';
+import { citationsAmong } from './lineage-dag.ts';
 import { borrowScratch, returnScratch, type Scratch, takeStamps } from './scratch.ts';
+import { lowerBound } from './sorted-numbers.ts';
 import { checkPaper } from './two-fronts.ts';
-import { rowEnd, rowLength, rowStart, type WalkRows, type Within, walkRows } from './walk-rows.ts';
-
-export interface ConnectorOptions {
-  /** Default `lineage`. */
-  readonly within?: Within;
-  /** Default 20. */
-  readonly limit?: number;
-}
+import { rowEnd, rowStart, type WalkRows, walkRows } from './walk-rows.ts';
+import { withSums } from './weighted-papers.ts';
 
 export interface Connector {
   readonly paper: number;
@@ -39,24 +34,18 @@ export interface Connectors {
  *
  * @throws StemmaError `bad-input` for a number that is no paper
  */
-export function connectors(
-  graph: CitationGraph,
-  a: number,
-  b: number,
-  options: ConnectorOptions = {},
-): Connectors | undefined {
+export function connectors(graph: CitationGraph, a: number, b: number, { limit = 20 } = {}): Connectors | undefined {
   checkPaper(graph, a);
   checkPaper(graph, b);
   if (a === b) return { distance: 0, connectors: [] };
-  const within = options.within ?? 'lineage';
-  const sides = [walkRows(graph, 'references', within), walkRows(graph, 'citations', within)] as const;
+  const sides = [walkRows(graph, 'references', 'lineage'), walkRows(graph, 'citations', 'lineage')] as const;
   const fromA = new Side(sides, a, graph.paperCount);
   const fromB = new Side(sides, b, graph.paperCount);
   const distance = meet(fromA, fromB);
-  const found = distance < 0 ? undefined : rank(graph, new Band(sides, fromA, fromB, distance), options.limit ?? 20);
+  const band = distance < 0 ? undefined : bandBetween(fromA, fromB, distance);
   fromA.close();
   fromB.close();
-  return found === undefined ? undefined : { distance, connectors: found };
+  return band && { distance, connectors: rank(graph, band, distance, limit) };
 }
 
 type Sides = readonly [WalkRows, WalkRows];
@@ -83,10 +72,12 @@ class Side {
     return Math.max(-1, this.#scratch.stamps[paper]! - this.#first);
   }
 
-  /** Citations to look at in the next step. */
+  /** Citations to look at in the next step, at most. */
   edges(): number {
     let edges = 0;
-    for (let i = this.#levelStart; i < this.#tail; i++) edges += degree(this.#sides, this.#scratch.queue[i]!);
+    const level = this.level();
+    for (const { offsets } of this.#sides)
+      for (let i = 0; i < level.length; i++) edges += offsets[level[i]! + 1]! - offsets[level[i]!]!;
     return edges;
   }
 
@@ -111,8 +102,8 @@ class Side {
         const end = rowEnd(rows, queue[i]!);
         for (let e = rowStart(rows, queue[i]!); e < end; e++) {
           const v = targets[e]!;
-          if (stamps[v]! >= first) continue;
           if (otherStamps !== undefined && (otherStamps[v]! < otherFirst || otherStamps[v]! > otherLast)) continue;
+          if (stamps[v]! >= first) continue;
           stamps[v] = stamp;
           queue[tail++] = v;
         }
@@ -134,16 +125,6 @@ class Side {
     return this.#scratch.queue.subarray(0, this.#tail);
   }
 
-  /** A mark for each paper, to be used at will and cleared. */
-  get marks(): Uint8Array {
-    return this.#scratch.seen;
-  }
-
-  /** A number for each paper, to be used at will. */
-  get notes(): Uint32Array {
-    return this.#scratch.via;
-  }
-
   close(): void {
     returnScratch(this.#scratch);
   }
@@ -161,158 +142,98 @@ function meet(fromA: Side, fromB: Side): number {
   }
 }
 
-/** The papers on ways of the shortest length or one more, with their distances from both ends and the ways through them. */
-class Band {
-  readonly distance: number;
-  /** By distance from a, then number. */
-  readonly papers: readonly number[];
-  readonly #fromA: Side;
-  readonly #fromB: Side;
-  /** Places of the neighbours of each paper in `papers`, by number. */
-  readonly #neighbours: CompressedRows;
+/** The papers on ways of the shortest length or one more. */
+interface Band {
+  /** Ascending. Everything else is by place in this array. */
+  readonly papers: Uint32Array;
+  readonly stepsFromA: Uint32Array;
+  readonly stepsFromB: Uint32Array;
+}
 
-  constructor(sides: Sides, fromA: Side, fromB: Side, distance: number) {
-    this.#fromA = fromA;
-    this.#fromB = fromB;
-    this.distance = distance;
-    // Every paper of the band is met from one end already, since the steps of both add up to the distance. The end with fewer
-    // citations to look at goes on through what the other one has met; then that one has only the band to go through.
-    const [first, second] = fromA.edges() <= fromB.edges() ? [fromA, fromB] : [fromB, fromA];
-    while (first.depth <= distance && first.level().length > 0) first.step(second, distance + 1);
-    second.narrow((paper) => this.#isIn(paper));
-    while (second.depth <= distance && second.level().length > 0) second.step(first, distance + 1);
-    this.papers = Array.from(fromA.met().filter((paper) => this.#isIn(paper))).sort(
-      (u, v) => fromA.distanceTo(u) - fromA.distanceTo(v) || u - v,
+function bandBetween(fromA: Side, fromB: Side, distance: number): Band {
+  const isIn = (paper: number): boolean => {
+    const toA = fromA.distanceTo(paper);
+    const toB = fromB.distanceTo(paper);
+    return toA >= 0 && toB >= 0 && toA + toB <= distance + 1;
+  };
+  // Every paper of the band is met from one end already, since the steps of both add up to the distance. The end with fewer
+  // citations to look at goes on through what the other one has met; then that one has only the band to go through.
+  const [first, second] = fromA.edges() <= fromB.edges() ? [fromA, fromB] : [fromB, fromA];
+  while (first.depth < distance && first.level().length > 0) first.step(second, distance + 1);
+  second.narrow(isIn);
+  while (second.depth < distance && second.level().length > 0) second.step(first, distance + 1);
+  const papers = second.met().filter(isIn).sort();
+  return {
+    papers,
+    stepsFromA: papers.map((u) => fromA.distanceTo(u)),
+    stepsFromB: papers.map((u) => fromB.distanceTo(u)),
+  };
+}
+
+function rank(
+  graph: CitationGraph,
+  { papers, stepsFromA, stepsFromB }: Band,
+  distance: number,
+  limit: number,
+): Connector[] {
+  const { references } = citationsAmong(graph, papers, 'lineage');
+  const neighbours = [references, transpose(references)];
+  const [ofA, ofB] = [countWays(neighbours, stepsFromA, distance), countWays(neighbours, stepsFromB, distance)];
+  // No way of such a length visits a paper twice.
+  const waysThrough = (place: number): number => {
+    const direct = ofA.exact[place]! * ofB.exact[place]!;
+    if (stepsFromA[place]! + stepsFromB[place]! > distance) return direct;
+    return direct + ofA.exact[place]! * ofB.longer[place]! + ofA.longer[place]! * ofB.exact[place]!;
+  };
+  const total = waysThrough(stepsFromA.indexOf(0));
+  const best = withSums(graph, (scores) => {
+    papers.forEach((paper, place) => {
+      if (stepsFromA[place] === 0 || stepsFromB[place] === 0) return;
+      scores.add(paper, waysThrough(place) / total / Math.log2(2 + degreeOf(graph, paper)));
+    });
+    return scores.heaviest(graph, limit);
+  });
+  return best.map(([paper, score]) => {
+    const place = lowerBound(papers, 0, papers.length, paper);
+    const path = [
+      ...wayToEnd(neighbours, stepsFromA, place).reverse(),
+      ...wayToEnd(neighbours, stepsFromB, place).slice(1),
+    ];
+    return { paper, share: waysThrough(place) / total, score, path: path.map((at) => papers[at]!) };
+  });
+}
+
+/** Counts for each paper the ways from one end: those as long as its `steps`, and those one step longer. */
+function countWays(neighbours: readonly CompressedRows[], steps: Uint32Array, distance: number) {
+  const exact = new Float64Array(steps.length);
+  const longer = new Float64Array(steps.length);
+  const nearestFirst = transpose({ offsets: identity(steps.length + 1), targets: steps }, distance + 1).targets;
+  exact[nearestFirst[0]!] = 1;
+  const collect = (sums: Float64Array, ways: Float64Array, nearer: number) => {
+    for (let i = 1; i < nearestFirst.length; i++) {
+      const place = nearestFirst[i]!;
+      const wanted = steps[place]! - nearer;
+      for (const { offsets, targets } of neighbours) {
+        for (let e = offsets[place]!; e < offsets[place + 1]!; e++)
+          if (steps[targets[e]!] === wanted) sums[place]! += ways[targets[e]!]!;
+      }
+    }
+  };
+  collect(exact, exact, 1);
+  collect(longer, exact, 0);
+  collect(longer, longer, 1);
+  return { exact, longer };
+}
+
+/** A shortest way from a place to one end, at each step through the smallest number. */
+function wayToEnd(neighbours: readonly CompressedRows[], steps: Uint32Array, place: number): number[] {
+  const way = [place];
+  for (let left = steps[place]! - 1; left >= 0; left--) {
+    const here = way.at(-1)!;
+    const [older, newer] = neighbours.map(({ offsets, targets }) =>
+      targets.subarray(offsets[here], offsets[here + 1]).find((other) => steps[other] === left),
     );
-    this.#neighbours = this.#neighboursAmong(sides);
+    way.push(older ?? newer!);
   }
-
-  #isIn(paper: number): boolean {
-    return this.#fromA.distanceTo(paper) >= 0 && this.#fromB.distanceTo(paper) >= 0 && this.slackOf(paper) <= 1;
-  }
-
-  #neighboursAmong(sides: Sides): CompressedRows {
-    const { notes: places, marks: isIn } = this.#fromA;
-    this.papers.forEach((paper, place) => {
-      places[paper] = place;
-      isIn[paper] = 1;
-    });
-    const offsets = new Uint32Array(this.papers.length + 1);
-    const targets = growingUint32();
-    this.papers.forEach((paper, place) => {
-      let found: number[] = [];
-      for (const rows of sides) {
-        const end = rowEnd(rows, paper);
-        for (let e = rowStart(rows, paper); e < end; e++) {
-          if (isIn[rows.targets[e]!] === 1) found.push(rows.targets[e]!);
-        }
-      }
-      // References come first and are older, unless citations set aside count too.
-      if (found.some((each, at) => at > 0 && each <= found[at - 1]!)) found = [...new Set(found)].sort((u, v) => u - v);
-      for (const neighbour of found) targets.push(places[neighbour]!);
-      offsets[place + 1] = targets.length;
-    });
-    for (const paper of this.papers) isIn[paper] = 0;
-    return { offsets, targets: targets.toArray() };
-  }
-
-  #neighboursOf(place: number): Uint32Array {
-    return this.#neighbours.targets.subarray(this.#neighbours.offsets[place]!, this.#neighbours.offsets[place + 1]!);
-  }
-
-  /** Part of the ways through each paper of `papers`. No way of such a length visits a paper twice. */
-  shares(): Float64Array {
-    const leftA = this.#ways(this.#fromA);
-    const leftB = this.#ways(this.#fromB);
-    const through = Float64Array.from(this.papers, (paper, place) => {
-      const slack = this.slackOf(paper);
-      const direct = leftA.exact[place]! * leftB.exact[place]!;
-      if (slack > 0) return direct;
-      return direct + leftA.exact[place]! * leftB.longer[place]! + leftA.longer[place]! * leftB.exact[place]!;
-    });
-    const total = through[0]!;
-    return through.map((ways) => ways / total);
-  }
-
-  isEnd(paper: number): boolean {
-    return this.#fromA.distanceTo(paper) === 0 || this.#fromB.distanceTo(paper) === 0;
-  }
-
-  /** 0 on a shortest way, 1 on one that is a step longer. */
-  slackOf(paper: number): number {
-    return this.#fromA.distanceTo(paper) + this.#fromB.distanceTo(paper) - this.distance;
-  }
-
-  /** Shortest way from a through the paper at that place to b, at each step through the smallest number. */
-  pathThrough(place: number): number[] {
-    return [...this.#descend(place, this.#fromA).reverse(), ...this.#descend(place, this.#fromB).slice(1)];
-  }
-
-  #descend(place: number, side: Side): number[] {
-    const path = [this.papers[place]!];
-    let here = place;
-    for (let left = side.distanceTo(path[0]!); left > 0; left--) {
-      here = this.#neighboursOf(here).find((other) => side.distanceTo(this.papers[other]!) === left - 1)!;
-      path.push(this.papers[here]!);
-    }
-    return path;
-  }
-
-  /** For each paper the number of ways from one end: as long as its distance, and one step longer. */
-  #ways(side: Side): { readonly exact: Float64Array; readonly longer: Float64Array } {
-    const exact = new Float64Array(this.papers.length);
-    const longer = new Float64Array(this.papers.length);
-    const steps = Uint32Array.from(this.papers, (paper) => side.distanceTo(paper));
-    const order = Uint32Array.from(steps.keys()).sort((i, j) => steps[i]! - steps[j]!);
-    const { offsets, targets } = this.#neighbours;
-    for (const place of order) {
-      if (steps[place] === 0) exact[place] = 1;
-      for (let e = offsets[place]!; e < offsets[place + 1]!; e++) {
-        const other = targets[e]!;
-        if (steps[other] === steps[place]! - 1) exact[place]! += exact[other]!;
-      }
-    }
-    for (const place of order) {
-      for (let e = offsets[place]!; e < offsets[place + 1]!; e++) {
-        const other = targets[e]!;
-        if (steps[other] === steps[place]!) longer[place]! += exact[other]!;
-        else if (steps[other] === steps[place]! - 1) longer[place]! += longer[other]!;
-      }
-    }
-    return { exact, longer };
-  }
-}
-
-function rank(graph: CitationGraph, band: Band, limit: number): Connector[] {
-  const shares = band.shares();
-  const year = (paper: number): number =>
-    graph.years[paper] === unknownYear ? Number.POSITIVE_INFINITY : graph.years[paper]!;
-  return band.papers
-    .map((paper, place) => ({
-      paper,
-      place,
-      share: shares[place]!,
-      score: shares[place]! / Math.log2(2 + degreeIn(graph, paper)),
-    }))
-    .filter(({ paper }) => !band.isEnd(paper))
-    .sort((p, q) => q.score - p.score || compare(year(p.paper), year(q.paper)) || p.paper - q.paper)
-    .slice(0, limit)
-    .map(({ paper, place, share, score }) => ({ paper, share, score, path: band.pathThrough(place) }));
-}
-
-function compare(a: number, b: number): number {
-  return a === b ? 0 : a < b ? -1 : 1;
-}
-
-function degree(sides: Sides, paper: number): number {
-  return rowLength(sides[0], paper) + rowLength(sides[1], paper);
-}
-
-function degreeIn(graph: CitationGraph, paper: number): number {
-  return (
-    graph.referenceOffsets[paper + 1]! -
-    graph.referenceOffsets[paper]! +
-    graph.citationOffsets[paper + 1]! -
-    graph.citationOffsets[paper]!
-  );
+  return way;
 }

@@ -1,34 +1,28 @@
 /**
- * Owns unit criticality: by how many steps the longest chain through a paper falls short of the longest of all.
+ * Finds the papers that lie on a longest chain of citations: those of unit criticality zero.
  *
  * Source: M. C. Price and T. S. Evans (2025), arXiv:2512.12355: the papers of criticality zero hold most of what main
  * path methods find, with whole numbers instead of path counts.
  */
-import { heights, layers } from './layers.ts';
+import { layers } from './layers.ts';
 import type { LineageDag } from './lineage-dag.ts';
+import { rowOf } from './walk-rows.ts';
 
-export interface Criticality {
+export interface CriticalPapers {
   /** Citations on the longest chain of all. */
   readonly longest: number;
-  /** Per paper: `longest` minus the longest chain through it, 0 … longest. */
-  readonly values: Uint32Array;
+  /** Ascending; none if there is no citation. */
+  readonly papers: Uint32Array;
 }
 
-export function unitCriticality(dag: LineageDag): Criticality {
-  const values = layers(dag);
-  const height = heights(dag);
+/** Walks from the highest layer toward older papers, one layer at each step. */
+export function criticalPapers(dag: LineageDag): CriticalPapers {
+  const layer = layers(dag);
   let longest = 0;
-  for (let u = 0; u < values.length; u++) {
-    values[u]! += height[u]!;
-    if (values[u]! > longest) longest = values[u]!;
-  }
-  for (let u = 0; u < values.length; u++) values[u] = longest - values[u]!;
-  return { longest, values };
-}
-
-/** Papers of criticality at most `slack`, ascending: with 0, the basket of papers that lie on a longest chain. */
-export function criticalPapers({ values }: Criticality, slack = 0): Uint32Array {
-  const basket: number[] = [];
-  for (let u = 0; u < values.length; u++) if (values[u]! <= slack) basket.push(u);
-  return Uint32Array.from(basket);
+  for (let u = 0; u < layer.length; u++) if (layer[u]! > longest) longest = layer[u]!;
+  const found = new Set<number>();
+  for (let u = layer.indexOf(longest); u >= 0 && longest > 0; u = layer.indexOf(longest, u + 1)) found.add(u);
+  for (const u of found)
+    for (const cited of rowOf(dag.references, u)) if (layer[cited] === layer[u]! - 1) found.add(cited);
+  return { longest, papers: new Uint32Array(found).sort() };
 }

@@ -9,12 +9,11 @@
  * precision of .33. Fitted weights do worse on papers that they were not fitted to.
  */
 import type { CitationKind } from '../model/citation.ts';
-import { type CitationGraph, unknownYear } from './citation-graph.ts';
+import { type CitationGraph, citersOf, referencesOf, unknownYear } from './citation-graph.ts';
 import { descentKinds } from './citation-strength.ts';
 import { type PaperFacts, sharedAuthors } from './paper-facts.ts';
-import { countBelow } from './personalized-pagerank.ts';
 import { ReferenceTitles } from './reference-titles.ts';
-import { commonCount } from './similar-papers.ts';
+import { commonCount } from './sorted-numbers.ts';
 
 /** What is known beside who cites whom. */
 export type DescentFacts = Pick<PaperFacts, 'titles'> & Partial<Pick<PaperFacts, 'authors' | 'strength'>>;
@@ -123,10 +122,11 @@ export class Descent {
     return certaintyOf(kind, mentions, Number.POSITIVE_INFINITY);
   }
 
+  /** @param older a paper that the newer one cites */
   from(older: number): DescentScore {
     const { authors, strength } = this.#facts;
     const citers = citersOf(this.#graph, older);
-    const title = 6 * this.#titles.likenessTo(this.#placeOf(older));
+    const title = 6 * this.#titles.likenessTo(older);
     const near = 4 * this.#nearness(older, citers);
     const author = authors !== undefined && sharedAuthors(authors, this.#newer, older) > 0 ? 1.5 : 0;
     const kind = strength?.kind(this.#newer, older);
@@ -152,13 +152,6 @@ export class Descent {
 
   #stepOfCiters(): number {
     return Math.ceil(this.#citers.length / mostCiters);
-  }
-
-  /** @throws RangeError for a paper that the newer one does not cite */
-  #placeOf(older: number): number {
-    const place = countBelow(this.#references, 0, this.#references.length, older);
-    if (this.#references[place] !== older) throw new RangeError(`${this.#newer} does not cite ${older}.`);
-    return place;
   }
 
   #yearsSince(older: number): number {
@@ -189,12 +182,4 @@ function eachNth(papers: Uint32Array, n: number): Uint32Array {
   const some = new Uint32Array(Math.ceil(papers.length / n));
   for (let at = 0; at < some.length; at++) some[at] = papers[at * n]!;
   return some;
-}
-
-function referencesOf({ referenceOffsets, referenceTargets }: CitationGraph, paper: number): Uint32Array {
-  return referenceTargets.subarray(referenceOffsets[paper]!, referenceOffsets[paper + 1]!);
-}
-
-function citersOf({ citationOffsets, citationSources }: CitationGraph, paper: number): Uint32Array {
-  return citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
 }

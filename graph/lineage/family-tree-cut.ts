@@ -4,6 +4,7 @@
  */
 import type { CitationGraph } from './citation-graph.ts';
 import type { TreePaper } from './family-tree.ts';
+import { referencesAmong } from './lineage-dag.ts';
 import { compareByAge } from './ranked-papers.ts';
 
 export interface CutTree {
@@ -55,12 +56,18 @@ export function cutTree(
  */
 function byWorth(graph: CitationGraph, tree: readonly TreePaper[]): number[] {
   const certainties = certaintyOfBranches(tree);
-  const [all, sure] = [citationsWithin(graph, certainties, () => 1), citationsWithin(graph, certainties)];
+  const [all, sure] = [new Map<number, number>(), new Map<number, number>()];
+  for (const [citing, references] of referencesAmong(graph, [...certainties.keys()], 'all')) {
+    for (const cited of references) {
+      all.set(cited, (all.get(cited) ?? 0) + 1);
+      sure.set(cited, (sure.get(cited) ?? 0) + certainties.get(citing)!);
+    }
+  }
   const worth = new Map(
     tree.map(({ paper, parent }) => {
       // Numbers follow lineage: a parent with the larger number cites the paper.
       const isAbove = parent !== null && parent > paper;
-      const cited = isAbove ? aloneCited + all.get(paper)! - 1 : 1 + sure.get(paper)!;
+      const cited = isAbove ? aloneCited + (all.get(paper) ?? 0) - 1 : 1 + (sure.get(paper) ?? 0);
       return [paper, certainties.get(paper)! * Math.log2(1 + cited)] as const;
     }),
   );
@@ -92,20 +99,4 @@ function certaintyOfBranches(tree: readonly TreePaper[]): Map<number, number> {
       return [paper, (score?.certainty ?? 0) * reached];
     }),
   );
-}
-
-function citationsWithin(
-  graph: CitationGraph,
-  certainties: ReadonlyMap<number, number>,
-  weightOf = (citing: number): number => certainties.get(citing)!,
-): Map<number, number> {
-  const citations = new Map([...certainties.keys()].map((paper) => [paper, 0]));
-  for (const paper of certainties.keys()) {
-    for (let e = graph.referenceOffsets[paper]!; e < graph.referenceOffsets[paper + 1]!; e++) {
-      const cited = graph.referenceTargets[e]!;
-      const count = citations.get(cited);
-      if (count !== undefined) citations.set(cited, count + weightOf(paper));
-    }
-  }
-  return citations;
 }

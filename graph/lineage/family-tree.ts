@@ -6,8 +6,8 @@
 import type { LineageDirection } from '../model/citation.ts';
 import type { CitationGraph } from './citation-graph.ts';
 import { Descent, type DescentFacts, type DescentScore, isHandedOn } from './descent.ts';
+import { referencesAmong } from './lineage-dag.ts';
 import { checkedRoots } from './traversal.ts';
-import { rowOf, walkRows } from './walk-rows.ts';
 
 export interface TreePaper {
   readonly paper: number;
@@ -42,7 +42,7 @@ export function familyTree(
   direction: LineageDirection,
 ): TreePaper[] {
   const isRoot = new Set(checkedRoots(graph, roots));
-  const inAnswer = new Set([...isRoot, ...checkedRoots(graph, papers)]);
+  const inAnswer = referencesAmong(graph, [...isRoot, ...checkedRoots(graph, papers)], 'lineage');
   const places =
     direction === 'descendants'
       ? placesBelow(graph, facts, isRoot, inAnswer)
@@ -77,14 +77,12 @@ function placesBelow(
   graph: CitationGraph,
   facts: DescentFacts,
   isRoot: ReadonlySet<number>,
-  inAnswer: ReadonlySet<number>,
+  inAnswer: ReadonlyMap<number, readonly number[]>,
 ): Map<number, Place | null> {
-  const rows = walkRows(graph, 'references', 'lineage');
   const places = new Map<number, Place | null>();
   const reached = new Map([...isRoot].map((root) => [root, 1]));
-  for (const newer of [...inAnswer].sort((a, b) => a - b)) {
+  for (const [newer, candidates] of inAnswer) {
     if (isRoot.has(newer)) continue;
-    const candidates = rowOf(rows, newer).filter((older) => inAnswer.has(older));
     const descent = candidates.length === 0 ? undefined : new Descent(graph, facts, newer);
     if (candidates.length > 0) places.set(newer, elsewhere);
     for (const parent of candidates) {
@@ -103,15 +101,14 @@ function placesAbove(
   graph: CitationGraph,
   facts: DescentFacts,
   isRoot: ReadonlySet<number>,
-  inAnswer: ReadonlySet<number>,
+  inAnswer: ReadonlyMap<number, readonly number[]>,
 ): Map<number, Place | null> {
-  const rows = walkRows(graph, 'references', 'lineage');
   const places = new Map<number, Place | null>();
   const reached = new Map([...isRoot].map((root) => [root, 1]));
-  for (const parent of [...inAnswer].sort((a, b) => b - a)) {
+  for (const [parent, references] of [...inAnswer].reverse()) {
     const place = places.get(parent);
     if (place) reached.set(parent, perStep * place.score.onward * (reached.get(place.parent) ?? 0));
-    const candidates = rowOf(rows, parent).filter((older) => inAnswer.has(older) && !isRoot.has(older));
+    const candidates = references.filter((older) => !isRoot.has(older));
     const descent = candidates.length === 0 ? undefined : new Descent(graph, facts, parent);
     for (const older of candidates) {
       const sure = reached.get(parent) ?? 0;

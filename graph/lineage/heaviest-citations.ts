@@ -16,12 +16,7 @@ export interface WeightedCitation {
  * No citation weighs more than all paths through its citing paper, since those through the cited one are part of them: most
  * papers are passed over whole.
  */
-export function heaviestCitations(
-  dag: LineageDag,
-  counts: SearchPathCounts,
-  k: number,
-  eligible: (citing: number, cited: number) => boolean = () => true,
-): WeightedCitation[] {
+export function heaviestCitations(dag: LineageDag, counts: SearchPathCounts, k: number): WeightedCitation[] {
   const kept: WeightedCitation[] = [];
   const { references } = dag;
   const { targets } = references;
@@ -38,7 +33,6 @@ export function heaviestCitations(
     for (let e = rowStart(references, citing); e < end; e++) {
       const cited = targets[e]!;
       if (arriving[cited]! * factor < floor && arrivingExponents[cited] === exponent) continue;
-      if (!eligible(citing, cited)) continue;
       keep(kept, { citing, cited, weight: searchPathWeight(counts, citing, cited) }, k);
       if (kept.length < k) continue;
       floor = kept[k - 1]!.weight.mantissa * 0.999;

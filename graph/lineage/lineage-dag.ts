@@ -4,8 +4,6 @@
  */
 import type { CitationGraph } from './citation-graph.ts';
 import type { CompressedRows } from './compressed-rows.ts';
-import { transpose } from './compressed-rows.ts';
-import { growingUint32 } from './growing-arrays.ts';
 import { borrowScratch, returnScratch, takeStamps } from './scratch.ts';
 import { asWalkRows, rowEnd, rowStart, type WalkRows, type Within, walkRows } from './walk-rows.ts';
 
@@ -14,8 +12,6 @@ export interface LineageDag {
   readonly paperCount: number;
   /** Toward older papers. */
   readonly references: WalkRows;
-  /** Toward newer papers. */
-  readonly citations: WalkRows;
   /** Number in the graph of each paper here; undefined when they are the same. */
   readonly papers: Uint32Array | undefined;
 }
@@ -25,7 +21,6 @@ export function lineageDag(graph: CitationGraph): LineageDag {
   return {
     paperCount: graph.paperCount,
     references: walkRows(graph, 'references', 'lineage'),
-    citations: walkRows(graph, 'citations', 'lineage'),
     papers: undefined,
   };
 }
@@ -33,16 +28,7 @@ export function lineageDag(graph: CitationGraph): LineageDag {
 /** The citations that lineage follows among some papers. Repeated papers count once. */
 export function lineageAmong(graph: CitationGraph, papers: ArrayLike<number>): LineageDag {
   const { papers: sorted, references } = citationsAmong(graph, papers, 'lineage');
-  let citations: WalkRows | undefined;
-  return {
-    paperCount: sorted.length,
-    references: asWalkRows(references),
-    // Chains between two papers are found without.
-    get citations() {
-      return (citations ??= asWalkRows(transpose(references)));
-    },
-    papers: sorted,
-  };
+  return { paperCount: sorted.length, references: asWalkRows(references), papers: sorted };
 }
 
 export interface CitationsAmong {
@@ -56,31 +42,56 @@ export function citationsAmong(graph: CitationGraph, papers: ArrayLike<number>, 
   const sorted = ascending(papers);
   const rows = walkRows(graph, 'references', within);
   const scratch = borrowScratch(graph.paperCount);
-  const { stamps, via } = scratch;
-  const stamp = takeStamps(scratch, 1);
-  sorted.forEach((paper, place) => {
-    stamps[paper] = stamp;
-    via[paper] = place;
-  });
-  const offsets = new Uint32Array(sorted.length + 1);
-  const targets = growingUint32();
-  for (let place = 0; place < sorted.length; place++) {
-    const end = rowEnd(rows, sorted[place]!);
-    for (let e = rowStart(rows, sorted[place]!); e < end; e++) {
-      const cited = rows.targets[e]!;
-      if (stamps[cited] === stamp) targets.push(via[cited]!);
-    }
-    offsets[place + 1] = targets.length;
-  }
+  const references = rowsAmong(rows, sorted, scratch.stamps, takeStamps(scratch, sorted.length));
   returnScratch(scratch);
-  return { papers: sorted, references: { offsets, targets: targets.toArray() } };
+  return { papers: sorted, references };
+}
+
+/** The same as a map from each paper to those that it cites, all ascending and numbered as in the graph. */
+export function referencesAmong(graph: CitationGraph, some: ArrayLike<number>, within: Within): Map<number, number[]> {
+  const {
+    papers,
+    references: { offsets, targets },
+  } = citationsAmong(graph, some, within);
+  const references = new Map<number, number[]>();
+  for (let place = 0; place < papers.length; place++) {
+    const cited: number[] = [];
+    for (let e = offsets[place]!; e < offsets[place + 1]!; e++) cited.push(papers[targets[e]!]!);
+    references.set(papers[place]!, cited);
+  }
+  return references;
+}
+
+/** Stamps each paper with `first` plus its place, so that one look tells whether a cited paper belongs, and where. */
+function rowsAmong(rows: WalkRows, papers: Uint32Array, stamps: Uint32Array, first: number): CompressedRows {
+  let room = 1;
+  for (let place = 0; place < papers.length; place++) {
+    stamps[papers[place]!] = first + place;
+    room += rows.offsets[papers[place]! + 1]! - rows.offsets[papers[place]!]!;
+  }
+  const offsets = new Uint32Array(papers.length + 1);
+  const targets = new Uint32Array(room);
+  const cited = rows.targets;
+  let size = 0;
+  for (let place = 0; place < papers.length; place++) {
+    const end = rowEnd(rows, papers[place]!);
+    for (let e = rowStart(rows, papers[place]!); e < end; e++) {
+      const found = (stamps[cited[e]!]! - first) | 0;
+      // Write in any case, and move on unless it is negative.
+      targets[size] = found;
+      size += ~found >>> 31;
+    }
+    offsets[place + 1] = size;
+  }
+  return { offsets, targets: targets.subarray(0, size) };
 }
 
 /** The distinct papers in order; most callers have them so. */
 function ascending(papers: ArrayLike<number>): Uint32Array {
-  const given = Uint32Array.from(papers);
-  const isAscending = given.every((paper, at) => at === 0 || paper > given[at - 1]!);
-  return isAscending ? given : Uint32Array.from(new Set(given)).sort();
+  const given = papers instanceof Uint32Array ? papers : new Uint32Array(papers);
+  for (let at = 1; at < given.length; at++)
+    if (given[at]! <= given[at - 1]!) return new Uint32Array(new Set(given)).sort();
+  return given;
 }
 
 /** The number in the graph of a paper of the dag. */

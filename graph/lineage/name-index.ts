@@ -3,14 +3,13 @@
  * OpenAlex carry millions of names, so there is no object for any of them. Names are numbered in the order of their folded form.
  */
 import { fold } from '../model/folding.ts';
-import { type CompressedRows, joinedRows, transpose } from './compressed-rows.ts';
+import { type CompressedRows, identity, joinedRows, transpose } from './compressed-rows.ts';
 import { growingUint32 } from './growing-arrays.ts';
+import { type StringList, stringList } from './string-table.ts';
 
 export interface NameIndex {
-  /** UTF-8, one line for each name: its folded form, a tab, the name as written. */
-  readonly text: Uint8Array;
-  /** Where each line begins; one more than there are names. */
-  readonly starts: Uint32Array;
+  /** One line for each name: its folded form, a tab, the name as written. */
+  readonly lines: StringList;
   /** See `shapeOf`. */
   readonly shapes: Uint32Array;
   /** In the order in which they were given. */
@@ -26,7 +25,8 @@ export class NameCollector {
   readonly #names = growingUint32();
 
   add(paper: number, names: readonly string[]): void {
-    for (const name of names) {
+    for (const written of names) {
+      const name = written.replace(/[\t\n]/g, ' ');
       let number = this.#numberOf.get(name);
       if (number === undefined) this.#numberOf.set(name, (number = this.#numberOf.size));
       this.#papers.push(paper);
@@ -36,10 +36,15 @@ export class NameCollector {
 
   finish(paperCount: number): NameIndex {
     const names = this.#names.toArray();
-    const pairs = { offsets: new Uint32Array(names.length + 1).map((_, at) => at), targets: this.#papers.toArray() };
+    const pairs = { offsets: identity(names.length + 1), targets: this.#papers.toArray() };
     const { offsets, targets } = transpose(pairs, paperCount);
-    const lines = [...this.#numberOf.keys()].map((name) => `${fold(name)}\t${name.replace(/[\t\n]/g, ' ')}`);
-    return indexOf(lines, { offsets, targets: targets.map((pair) => names[pair]!) });
+    const lines = [...this.#numberOf.keys()].map((name) => `${fold(name)}\t${name}`);
+    const order = new Uint32Array([...lines.keys()].sort((a, b) => (lines[a]! < lines[b]! ? -1 : 1)));
+    return {
+      lines: stringList(Array.from(order, (name) => lines[name]!)),
+      shapes: order.map((name) => shapeOf(lines[name]!)),
+      ...rowsInOrder({ offsets, targets: targets.map((pair) => names[pair]!) }, order, order.length),
+    };
   }
 }
 
@@ -48,36 +53,55 @@ export class NameCollector {
  * @param formerOf the number of each paper in `known`; -1: its names are in `fresh`, under its own number
  */
 export function joinedNames(known: NameIndex, fresh: NameIndex, formerOf: Int32Array): NameIndex {
-  const lines = [known, fresh].flatMap(({ text }) => decoder.decode(text).split('\n').slice(0, -1));
-  const shifted = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((name) => name + known.shapes.length) };
-  return indexOf(lines, joinedRows(known.ofPaper, shifted, formerOf));
+  const count = known.lines.length;
+  // Merge the two sorted lists. Until the end, names that only `fresh` has are numbered from `count` on.
+  const merged = growingUint32();
+  let next = 0;
+  const numbers = Array.from(fresh.lines, (line, name) => {
+    for (const place = placeOf(known, line); next < place; next++) merged.push(next);
+    if (next < count && known.lines.at(next) === line) return next;
+    merged.push(count + name);
+    return count + name;
+  });
+  while (next < count) merged.push(next++);
+  const ofFresh = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((name) => numbers[name]!) };
+  const ofPaper = joinedRows(known.ofPaper, ofFresh, formerOf);
+  const isUsed = new Uint8Array(count + fresh.lines.length);
+  for (let e = 0; e < ofPaper.targets.length; e++) isUsed[ofPaper.targets[e]!] = 1;
+  const order = merged.toArray().filter((name) => isUsed[name] === 1);
+  return {
+    lines: known.lines.pick(order, fresh.lines),
+    shapes: order.map((name) => (name < count ? known.shapes[name]! : fresh.shapes[name - count]!)),
+    ...rowsInOrder(ofPaper, order, isUsed.length),
+  };
 }
 
-/** Sorts the lines, drops unused and repeated ones, and renumbers `ofPaper` in place. */
-function indexOf(lines: readonly string[], ofPaper: CompressedRows): NameIndex {
+/** Numbers the names of `ofPaper`, which are below `count`, by their place in `order`. Changes `ofPaper`. */
+function rowsInOrder(
+  ofPaper: CompressedRows,
+  order: Uint32Array,
+  count: number,
+): Pick<NameIndex, 'ofPaper' | 'papersOf'> {
   const { targets } = ofPaper;
-  const isUsed = new Uint8Array(lines.length);
-  for (let e = 0; e < targets.length; e++) isUsed[targets[e]!] = 1;
-  const order = [...lines.keys()].filter((at) => isUsed[at] === 1).sort((a, b) => (lines[a]! < lines[b]! ? -1 : 1));
-  const sorted: string[] = [];
-  const numberOf = new Uint32Array(lines.length);
-  for (const at of order) {
-    if (sorted.at(-1) !== lines[at]) sorted.push(lines[at]!);
-    numberOf[at] = sorted.length - 1;
-  }
+  const numberOf = new Uint32Array(count);
+  for (let place = 0; place < order.length; place++) numberOf[order[place]!] = place;
   for (let e = 0; e < targets.length; e++) targets[e] = numberOf[targets[e]!]!;
-  const text = new TextEncoder().encode([...sorted, ''].join('\n'));
-  const starts = new Uint32Array(sorted.length + 1);
-  for (let name = 0; name < sorted.length; name++) starts[name + 1] = text.indexOf(newline, starts[name]) + 1;
-  const shapes = new Uint32Array(sorted.length).map((_, name) => shapeOf(sorted[name]!));
-  return { text, starts, shapes, ofPaper, papersOf: transpose(ofPaper, sorted.length) };
+  return { ofPaper, papersOf: transpose(ofPaper, order.length) };
 }
 
-const decoder = new TextDecoder();
-const newline = 10;
+/** Finds the first line that does not sort before `text`. */
+function placeOf({ lines }: NameIndex, text: string): number {
+  let [low, high] = [0, lines.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (lines.at(middle) < text) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
 
-function lineOf({ text, starts }: NameIndex, name: number): [folded: string, written: string] {
-  return decoder.decode(text.subarray(starts[name]!, starts[name + 1]! - 1)).split('\t') as [string, string];
+function lineOf({ lines }: NameIndex, name: number): [folded: string, written: string] {
+  return lines.at(name).split('\t') as [string, string];
 }
 
 export function writtenName(index: NameIndex, name: number): string {
@@ -121,15 +145,8 @@ export function findFirstHalf(index: NameIndex, text: string): number[] {
 
 /** The names from `folded` on in their order, as long as they fit. */
 function namesFrom(index: NameIndex, folded: string, fits: (folded: string) => boolean): number[] {
-  const count = index.shapes.length;
-  let [low, high] = [0, count];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (lineOf(index, middle)[0] < folded) low = middle + 1;
-    else high = middle;
-  }
   const names: number[] = [];
-  for (; low < count && fits(lineOf(index, low)[0]); low++) names.push(low);
+  for (let at = placeOf(index, folded); at < index.lines.length && fits(lineOf(index, at)[0]); at++) names.push(at);
   return names;
 }
 
@@ -141,7 +158,10 @@ export function namesNear(index: NameIndex, folded: string, errors: number): str
   const { shapes } = index;
   const typed = shapeOf(folded);
   const near: string[] = [];
-  for (let name = 0; name < shapes.length; name++) {
+  // Without an error, the names begin with the first word. A tab and a space sort before "!".
+  const [first = ''] = folded.split(' ');
+  const [start, end] = errors === 0 ? [placeOf(index, first), placeOf(index, `${first}!`)] : [0, shapes.length];
+  for (let name = start; name < end; name++) {
     const shape = shapes[name]!;
     if (shape >>> letters !== typed >>> letters) continue;
     if (hasAtMost(shape & ~typed, errors) && hasAtMost(typed & ~shape, errors)) near.push(lineOf(index, name)[0]);

@@ -3,7 +3,6 @@ import type { ReaderNotes } from '../model/paper.ts';
 import type { CitationStrength } from './citation-strength.ts';
 import type { CompressedRows } from './compressed-rows.ts';
 import type { NameIndex } from './name-index.ts';
-import { commonCount } from './similar-papers.ts';
 import type { TitleWords, WordIndex } from './title-words.ts';
 
 /** What a plan needs of a paper. */
@@ -29,7 +28,12 @@ export interface PaperFacts {
 
 /** The authors that two papers share, as a part of those of the one that has fewer. `authors`: see `PaperFacts` */
 export function sharedAuthors({ offsets, targets }: CompressedRows, a: number, b: number): number {
-  const [ofA, ofB] = [targets.subarray(offsets[a]!, offsets[a + 1]!), targets.subarray(offsets[b]!, offsets[b + 1]!)];
-  const fewer = Math.min(ofA.length, ofB.length);
-  return fewer === 0 ? 0 : commonCount(ofA, ofB) / fewer;
+  const [endOfA, endOfB] = [offsets[a + 1]!, offsets[b + 1]!];
+  let shared = 0;
+  for (let i = offsets[a]!, j = offsets[b]!; i < endOfA && j < endOfB; ) {
+    if (targets[i] === targets[j]) shared++;
+    if (targets[i]! <= targets[j]!) i++;
+    else j++;
+  }
+  return shared === 0 ? 0 : shared / Math.min(endOfA - offsets[a]!, endOfB - offsets[b]!);
 }

@@ -2,7 +2,7 @@
  * The one order in which scored papers are given: score descending, then year ascending (unknown last), then number
  * ascending. Every ranking of this folder ends here, so that equal scores never depend on how an answer was computed.
  */
-import { type CitationGraph, unknownYear } from './citation-graph.ts';
+import { type CitationGraph, timesCited, unknownYear } from './citation-graph.ts';
 
 export interface ScoredPaper {
   readonly paper: number;
@@ -11,7 +11,9 @@ export interface ScoredPaper {
 
 /** Negative when `a` stands before `b`. Scores are indexed by paper number. */
 export function compareByScore(graph: CitationGraph, scores: Float64Array, a: number, b: number): number {
-  return scores[b]! - scores[a]! || compareByAge(graph, a, b);
+  // Return whole numbers: a sort would allocate an object for each fraction.
+  if (scores[a] === scores[b]) return compareByAge(graph, a, b);
+  return scores[a]! > scores[b]! ? -1 : 1;
 }
 
 /** Year ascending, unknown last, then number: the tie-break behind every score. Negative when `a` stands before `b`. */
@@ -30,23 +32,55 @@ function knownYear(graph: CitationGraph, paper: number): number {
  */
 export function topPapers(
   graph: CitationGraph,
-  candidates: ArrayLike<number>,
+  candidates: Uint32Array,
   scores: Float64Array,
   limit: number,
+  leastScore = Number.NEGATIVE_INFINITY,
 ): ScoredPaper[] {
-  const heap: number[] = [];
   if (limit <= 0) return [];
-  for (let i = 0; i < candidates.length; i++) {
-    const paper = candidates[i]!;
-    if (heap.length < limit) {
-      heap.push(paper);
-      if (heap.length === limit) heapify(graph, scores, heap);
-    } else if (scores[paper]! >= scores[heap[0]!]! && compareByScore(graph, scores, paper, heap[0]!) < 0) {
-      heap[0] = paper;
-      sink(graph, scores, heap, 0);
-    }
+  const guess = guessLeastScore(candidates, scores, limit);
+  const likely = guess > leastScore ? heapOfBest(graph, candidates, scores, limit, guess) : [];
+  const best = likely.length === limit ? likely : heapOfBest(graph, candidates, scores, limit, leastScore);
+  return best.sort((a, b) => compareByScore(graph, scores, a, b)).map((paper) => ({ paper, score: scores[paper]! }));
+}
+
+/** Estimates from a sample a score that somewhat more than `limit` candidates reach. It spares most of the work on the heap. */
+function guessLeastScore(candidates: Uint32Array, scores: Float64Array, limit: number): number {
+  if (limit < 100 || candidates.length < 4 * limit) return Number.NEGATIVE_INFINITY;
+  const step = Math.ceil(limit / 12);
+  const sample = new Float64Array(Math.floor(candidates.length / step));
+  for (let i = 0; i < sample.length; i++) sample[i] = scores[candidates[i * step]!]!;
+  return sample.sort().at(-20)!;
+}
+
+function heapOfBest(
+  graph: CitationGraph,
+  candidates: Uint32Array,
+  scores: Float64Array,
+  limit: number,
+  leastScore: number,
+): number[] {
+  const heap: number[] = [];
+  for (let i = nextReaching(candidates, scores, 0, leastScore); i < candidates.length; ) {
+    offer(graph, scores, heap, limit, candidates[i]!);
+    i = nextReaching(candidates, scores, i + 1, heap.length === limit ? scores[heap[0]!]! : leastScore);
   }
-  return heap.sort((a, b) => compareByScore(graph, scores, a, b)).map((paper) => ({ paper, score: scores[paper]! }));
+  return heap;
+}
+
+function nextReaching(candidates: Uint32Array, scores: Float64Array, from: number, least: number): number {
+  let i = from;
+  while (i < candidates.length && scores[candidates[i]!]! < least) i++;
+  return i;
+}
+
+function offer(graph: CitationGraph, scores: Float64Array, heap: number[], limit: number, paper: number): void {
+  if (heap.length < limit) {
+    if (heap.push(paper) === limit) heapify(graph, scores, heap);
+  } else if (compareByScore(graph, scores, paper, heap[0]!) < 0) {
+    heap[0] = paper;
+    sink(graph, scores, heap, 0);
+  }
 }
 
 function heapify(graph: CitationGraph, scores: Float64Array, heap: number[]): void {
@@ -67,21 +101,37 @@ function sink(graph: CitationGraph, scores: Float64Array, heap: number[], from: 
   heap[at] = paper;
 }
 
-/** The `limit` most cited of some items, the most cited first; ties by id. Sorts only those that can be among them. */
+/**
+ * The `limit` most cited of some papers, the most cited first. Sorts only those that can be among them.
+ * @param ties orders papers that are cited equally often; the ids of the graph do so by id
+ */
 export function mostCited(
-  items: Uint32Array,
+  papers: Uint32Array,
   limit: number,
-  citationsOf: (item: number) => number,
-  idOf: (item: number) => string,
+  citationsOf: (paper: number) => number,
+  ties: { compare(a: number, b: number): number },
 ): number[] {
-  const order = (a: number, b: number) => citationsOf(b) - citationsOf(a) || (idOf(a) < idOf(b) ? -1 : 1);
-  let best: number[] = [];
-  let last: number | undefined;
-  for (let i = 0; i < items.length; i++) {
-    if (last !== undefined && order(items[i]!, last) > 0) continue;
-    if (best.push(items[i]!) < 2 * limit) continue;
+  type Counted = { readonly paper: number; readonly count: number };
+  const order = (a: Counted, b: Counted) => b.count - a.count || ties.compare(a.paper, b.paper);
+  let best: Counted[] = [];
+  let last: Counted = { paper: 0, count: -1 };
+  for (let i = 0; i < papers.length && limit > 0; i++) {
+    const paper = papers[i]!;
+    const count = citationsOf(paper);
+    if (count < last.count || (count === last.count && ties.compare(paper, last.paper) > 0)) continue;
+    if (best.push({ paper, count }) < 2 * limit) continue;
     best = best.sort(order).slice(0, limit);
-    last = best.at(-1);
+    last = best.at(-1)!;
   }
-  return best.sort(order).slice(0, limit);
+  return best
+    .sort(order)
+    .slice(0, limit)
+    .map(({ paper }) => paper);
+}
+
+/** The same by the citations in the graph; of two papers that are cited equally often, the older comes first. */
+export function mostCitedThenOldest(graph: CitationGraph, papers: Uint32Array, limit: number): number[] {
+  return mostCited(papers, limit, (paper) => timesCited(graph, paper), {
+    compare: (a, b) => compareByAge(graph, a, b),
+  });
 }

@@ -5,8 +5,9 @@
  * makes of each reference. Beside: papers that are cited together with it, as the CAP theorem is with Dynamo, which does not
  * cite it.
  */
-import { type CitationGraph, timesCited, unknownYear } from './citation-graph.ts';
+import { type CitationGraph, citersOf, timesCited, unknownYear } from './citation-graph.ts';
 import type { CitationStrength } from './citation-strength.ts';
+import { addCoCitations } from './similar-papers.ts';
 import { rowOf, walkRows } from './walk-rows.ts';
 import { type PaperWeight, type WeightSums, withSums } from './weighted-papers.ts';
 
@@ -102,21 +103,15 @@ export function leanOn(
 
 /** Papers not younger than the goal that are cited with it, by Salton's cosine. */
 function citedBeside(graph: CitationGraph, goal: number): Map<number, number> {
-  const { referenceOffsets, referenceTargets } = graph;
-  const citers = rowOf(walkRows(graph, 'citations', 'all'), goal);
   return withSums(graph, (together: WeightSums) => {
-    for (const citing of citers) {
-      for (let e = referenceOffsets[citing]!; e < referenceOffsets[citing + 1]!; e++) {
-        const cited = referenceTargets[e]!;
-        if (cited < goal) together.add(cited, 1);
-      }
-    }
+    addCoCitations(graph, citersOf(graph, goal), together);
     const { papers, weights } = together;
     for (let i = 0; i < papers.length; i++) {
       const count = weights[papers[i]!]!;
-      weights[papers[i]!] = count > 1 ? count / Math.sqrt(timesCited(graph, goal) * timesCited(graph, papers[i]!)) : 0;
+      weights[papers[i]!] =
+        count > 1 && papers[i]! < goal ? count / Math.sqrt(timesCited(graph, goal) * timesCited(graph, papers[i]!)) : 0;
     }
-    return new Map(together.heaviest(graph, mostNeeded).filter(([, cosine]) => cosine > 0));
+    return new Map(together.heaviest(graph, mostNeeded));
   });
 }
 

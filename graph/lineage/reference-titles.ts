@@ -2,82 +2,83 @@
  * How much the title of one paper is like those of its references: cosines in which a word counts by its rarity in the field and
  * among the references, squared.
  */
-import type { TitleWords } from './title-words.ts';
+import { larger } from './sorted-numbers.ts';
+import { type TitleWords, titleHas } from './title-words.ts';
 
-/** By word: twice the references that have it, plus one if the paper itself has it. All zero between calls. */
-let counts = new Uint32Array();
+/** Working memory, filled for one paper at a time. By word: `base` plus the references that have it; less than `base` means none. */
+const shared = { counts: new Int32Array(), base: 0, top: 0 };
 /** Caches `Math.log(n)` at index n. */
 const logarithms: number[] = [];
+let fillings = 0;
 
 export class ReferenceTitles {
   readonly #titles: TitleWords;
+  readonly #paper: number;
   readonly #references: Uint32Array;
-  readonly #own: Uint32Array;
-  /** By place in `references`; made when two titles share a word, which most do not. */
-  #likenesses: readonly number[] | undefined;
+  /** Equals `fillings` while the working memory holds the counts for this paper. */
+  #filling = -1;
+  #ownWeight = 0;
 
   constructor(titles: TitleWords, paper: number, references: Uint32Array) {
-    const { offsets, targets } = titles.ofPaper;
     this.#titles = titles;
+    this.#paper = paper;
     this.#references = references;
-    this.#own = targets.subarray(offsets[paper]!, offsets[paper + 1]!);
   }
 
-  /** @param place in `references` */
-  likenessTo(place: number): number {
-    if (this.#likenesses !== undefined) return this.#likenesses[place]!;
-    const { offsets, targets } = this.#titles.ofPaper;
-    const older = this.#references[place]!;
-    let isAlike = false;
-    for (let e = offsets[older]!; e < offsets[older + 1]! && !isAlike; e++) isAlike = has(this.#own, targets[e]!);
-    if (!isAlike) return 0;
-    this.#likenesses = this.#compare();
-    return this.#likenesses[place]!;
-  }
-
-  #compare(): number[] {
-    const {
-      rarities,
-      ofPaper: { offsets, targets },
-    } = this.#titles;
-    const references = this.#references;
-    if (counts.length < rarities.length) counts = new Uint32Array(rarities.length);
-    while (logarithms.length < references.length + 3) logarithms.push(Math.log(logarithms.length));
-    this.#count(1);
-    const weightOf = (word: number): number => {
-      const weight = rarities[word]! * (logarithms[references.length + 2]! - logarithms[(counts[word]! >>> 1) + 1]!);
-      return weight * weight;
-    };
-    const own = this.#own.reduce((sum, word) => sum + weightOf(word), 0);
-    const likenesses: number[] = [];
-    for (let place = 0; place < references.length; place++) {
-      const start = offsets[references[place]!]!;
-      const end = offsets[references[place]! + 1]!;
-      let shared = 0;
-      for (let e = start; e < end; e++) if (counts[targets[e]!]! & 1) shared += weightOf(targets[e]!);
-      let all = 0;
-      for (let e = start; e < end && shared > 0; e++) all += weightOf(targets[e]!);
-      likenesses.push(shared === 0 ? 0 : shared / Math.sqrt(own * all));
+  /** @param older one of the references */
+  likenessTo(older: number): number {
+    const { ofPaper } = this.#titles;
+    let common = 0;
+    for (let e = ofPaper.offsets[older]!; e < ofPaper.offsets[older + 1]!; e++) {
+      if (!titleHas(ofPaper, this.#paper, ofPaper.targets[e]!)) continue;
+      // Count only now: most titles share no word.
+      if (this.#filling !== fillings) this.#count();
+      common += this.#weightOf(ofPaper.targets[e]!);
     }
-    this.#count(-1);
-    return likenesses;
+    return common === 0 ? 0 : common / Math.sqrt(this.#ownWeight * this.#weightOfTitle(older));
   }
 
-  /** Adds the words of all titles to `counts`, or takes them out again. */
-  #count(sign: 1 | -1): void {
+  #weightOf(word: number): number {
+    const having = Math.max(0, shared.counts[word]! - shared.base);
+    const weight = this.#titles.rarities[word]! * (logarithms[this.#references.length + 2]! - logarithms[having + 1]!);
+    return weight * weight;
+  }
+
+  #weightOfTitle(paper: number): number {
     const { offsets, targets } = this.#titles.ofPaper;
-    const references = this.#references;
-    const table = counts;
-    for (let i = 0; i < this.#own.length; i++) table[this.#own[i]!]! += sign;
-    for (let place = 0; place < references.length; place++) {
-      const end = offsets[references[place]! + 1]!;
-      for (let e = offsets[references[place]!]!; e < end; e++) table[targets[e]!]! += 2 * sign;
-    }
+    let sum = 0;
+    for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) sum += this.#weightOf(targets[e]!);
+    return sum;
+  }
+
+  #count(): void {
+    const { length } = this.#references;
+    const words = this.#titles.rarities.length;
+    if (shared.counts.length < words || shared.top > 2 ** 29)
+      Object.assign(shared, { counts: new Int32Array(words), top: 0 });
+    while (logarithms.length < length + 3) logarithms.push(Math.log(logarithms.length));
+    // Start above all former counts, instead of clearing them.
+    shared.base = shared.top;
+    shared.top += length;
+    countWords(this.#titles.ofPaper, this.#references, shared.counts, shared.base);
+    this.#filling = ++fillings;
+    this.#ownWeight = this.#weightOfTitle(this.#paper);
   }
 }
 
-/** A loop: titles are short, and `includes` of typed arrays is not. */
-function has(words: Uint32Array, wanted: number): boolean {
-  for (let i = 0; i < words.length; i++) if (words[i] === wanted) return true;
-  return false;
+function countWords(
+  { offsets, targets }: TitleWords['ofPaper'],
+  papers: Uint32Array,
+  counts: Int32Array,
+  base: number,
+): void {
+  // Count the first words in a loop of their own. Its reads do not wait for each other, so all titles reach the cache together.
+  for (let i = 0; i < papers.length; i++) {
+    const e = offsets[papers[i]!]!;
+    if (e < offsets[papers[i]! + 1]!) counts[targets[e]!] = larger(base, counts[targets[e]!]!) + 1;
+  }
+  for (let i = 0; i < papers.length; i++) {
+    const end = offsets[papers[i]! + 1]!;
+    for (let e = offsets[papers[i]!]! + 1; e < end; e++) counts[targets[e]!] = larger(base, counts[targets[e]!]!) + 1;
+  }
 }

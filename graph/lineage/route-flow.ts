@@ -1,171 +1,155 @@
 /**
- * Owns finding routes that share no paper on the way.
+ * Counts routes that share no paper on the way.
  *
  * Source: Menger's theorem (1927), by augmenting paths (L. R. Ford and D. R. Fulkerson 1956, doi:10.4153/CJM-1956-045-5) in the
- * graph with every paper split in an entrance and an exit. Depth first: where nearly every paper leads to an end, that looks at a few
- * papers, and the shortest route first at thousands.
+ * graph with every paper split into an entrance and an exit. Each path is searched from both ends, because the narrow place may be
+ * at either, and a search from the other end would visit most of the graph before it got there.
  */
+import type { CitationGraph } from './citation-graph.ts';
+import { rowHolds } from './compressed-rows.ts';
 import { borrowScratch, returnScratch, type Scratch, takeStamps } from './scratch.ts';
-import { rowEnd, rowStart, type WalkRows } from './walk-rows.ts';
+import { rowEnd, rowStart, type WalkRows, walkRows } from './walk-rows.ts';
 
-const none = -1;
-
-interface Steps {
-  readonly length: number;
-  readonly next: Int32Array;
-  readonly previous: Int32Array;
-  readonly stack: Uint32Array;
+/** Counts the routes from `start` toward newer papers, to any of `ends`, up to `cap`. Routes may share their end. */
+export function countRoutes(graph: CitationGraph, start: number, ends: readonly number[], cap: number): number {
+  const newer = [...new Set(ends)].filter((end) => end > start);
+  const visits = [borrowScratch(graph.paperCount), borrowScratch(graph.paperCount)] as const;
+  const flow = new RouteFlow(graph, start, newer, visits);
+  let count = newer.filter((end) => rowHolds(walkRows(graph, 'references', 'all'), end, start)).length;
+  while (count < cap && flow.addRoute()) count++;
+  for (const scratch of visits) returnScratch(scratch);
+  return Math.min(count, cap);
 }
 
-/** Kept between flows, which leave no step behind: to make them for each would cost more than most searches. */
-let idle = emptySteps(0);
+/** A door is the entrance of a paper (twice its number) or its exit (one more). */
+const entrance = 0;
+const exit = 1;
 
-function emptySteps(length: number): Steps {
-  return {
-    length,
-    next: new Int32Array(length).fill(none),
-    previous: new Int32Array(length).fill(none),
-    stack: new Uint32Array(2 * length),
-  };
+/** One half of a search. */
+interface Front {
+  readonly rows: WalkRows;
+  /** The kind of door from which it follows `rows`. */
+  readonly leavesBy: number;
+  /** For papers on a route: their neighbour on the side where this front began. */
+  readonly behind: ReadonlyMap<number, number>;
+  readonly doors: number[];
+  /** Doors that it has gone on from. */
+  done: number;
+  /** Citations that it has looked at. */
+  work: number;
 }
 
-/** What a paper is to routes: in their way, open, or where they end. */
-export const passage = { barred: 0, open: 1, end: 2 } as const;
+/** The routes that have at least one paper between their ends. */
+class RouteFlow {
+  readonly #graph: CitationGraph;
+  readonly #start: number;
+  readonly #ends: readonly number[];
+  readonly #newest: number;
+  /** For entrances and for exits: which front has visited each, and from which door. */
+  readonly #visits: readonly [Scratch, Scratch];
+  readonly #next = new Map<number, number>();
+  readonly #previous = new Map<number, number>();
+  /** For entrances and for exits: the first of the two stamps of this search. */
+  #stamps: readonly number[] = [];
 
-/**
- * Routes along some rows from one paper at a time to any of the ends, which all routes may share. Call `close` after the last.
- */
-export class RouteFlow {
-  readonly #rows: WalkRows;
-  readonly #passages: Uint8Array;
-  /** On a route: the paper after each, and before each; the first paper of all has none after it here, ends none before. */
-  readonly #next: Int32Array;
-  readonly #previous: Int32Array;
-  /** First papers of the routes, and all papers on them now or before. */
-  readonly #firsts = new Set<number>();
-  readonly #touched: number[] = [];
-  /** Of each search: from which paper an entrance or exit was visited. */
-  readonly #entrances: Scratch;
-  readonly #exits: Scratch;
-  /** Entrances as 2 * paper, exits as 2 * paper + 1. */
-  readonly #stack: Uint32Array;
-
-  /** `passages`: by paper, see `passage`. */
-  constructor(rows: WalkRows, passages: Uint8Array) {
-    this.#rows = rows;
-    this.#passages = passages;
-    const steps = idle.length >= rows.rowCount ? idle : emptySteps(rows.rowCount);
-    idle = emptySteps(0);
-    this.#next = steps.next;
-    this.#previous = steps.previous;
-    this.#entrances = borrowScratch(rows.rowCount);
-    this.#exits = borrowScratch(rows.rowCount);
-    this.#stack = steps.stack;
+  constructor(graph: CitationGraph, start: number, ends: readonly number[], visits: readonly [Scratch, Scratch]) {
+    this.#graph = graph;
+    this.#start = start;
+    this.#ends = ends;
+    this.#newest = Math.max(start, ...ends);
+    this.#visits = visits;
   }
 
-  /** How many routes there are from `start`, at most `cap`. */
-  count(start: number, cap: number): number {
-    this.#find(start, cap);
-    const found = this.#firsts.size;
-    this.#forget();
-    return found;
+  /** Looks for one more route, and reroutes former ones if need be. */
+  addRoute(): boolean {
+    this.#stamps = this.#visits.map((scratch) => takeStamps(scratch, 2));
+    const up = this.#front(exit, [this.#start]);
+    const down = this.#front(entrance, this.#ends);
+    while (up.done < up.doors.length && down.done < down.doors.length) {
+      const front = workAfterStep(up) <= workAfterStep(down) ? up : down;
+      front.work = workAfterStep(front);
+      const door = front.doors[front.done++]!;
+      const met = this.#step(front, door);
+      if (met === undefined) continue;
+      const [lower, upper] = front === up ? [door, met] : [met, door];
+      this.#apply([...this.#wayBack(lower).reverse(), ...this.#wayBack(upper)]);
+      return true;
+    }
+    return false;
   }
 
-  close(): void {
-    idle = { length: this.#next.length, next: this.#next, previous: this.#previous, stack: this.#stack };
-    returnScratch(this.#entrances);
-    returnScratch(this.#exits);
+  #front(leavesBy: number, papers: readonly number[]): Front {
+    const rows = walkRows(this.#graph, leavesBy === exit ? 'citations' : 'references', 'lineage');
+    const front = {
+      rows,
+      leavesBy,
+      behind: leavesBy === exit ? this.#previous : this.#next,
+      doors: [],
+      done: 0,
+      work: 0,
+    };
+    for (const paper of papers) this.#visit(front, 2 * paper + leavesBy, 2 * paper + leavesBy);
+    return front;
   }
 
-  #find(start: number, cap: number): void {
-    while (this.#firsts.size < cap) {
-      const end = this.#search(start);
-      if (end === none) return;
-      this.#apply(start, end);
+  /** Goes on from one door. Returns the door at which it meets the other front, if it does. */
+  #step(front: Front, door: number): number | undefined {
+    const { rows, leavesBy, behind } = front;
+    const paper = door >> 1;
+    if ((door & 1) !== leavesBy) {
+      // Where a route runs through, one can only give up its step to here and go on from the paper before.
+      const other = 2 * (behind.get(paper) ?? paper) + leavesBy;
+      return this.#visit(front, other, door) ? other : undefined;
+    }
+    if (behind.has(paper) && this.#visit(front, door ^ 1, door)) return door ^ 1;
+    const isFirstStep = this.#isOuter(paper);
+    const end = rowEnd(rows, paper);
+    for (let e = rowStart(rows, paper); e < end; e++) {
+      const neighbour = rows.targets[e]!;
+      if (neighbour < this.#start || neighbour > this.#newest || (isFirstStep && this.#isOuter(neighbour))) continue;
+      const other = 2 * neighbour + 1 - leavesBy;
+      if (this.#visit(front, other, door)) return other;
+    }
+    return undefined;
+  }
+
+  #isOuter(paper: number): boolean {
+    return paper === this.#start || this.#ends.includes(paper);
+  }
+
+  /** Adds a door to the front, unless it was visited. Returns whether the other front has been there. */
+  #visit(front: Front, door: number, from: number): boolean {
+    const { stamps, via } = this.#visits[door & 1]!;
+    const first = this.#stamps[door & 1]!;
+    if (stamps[door >> 1]! >= first) return stamps[door >> 1] !== first + front.leavesBy;
+    stamps[door >> 1] = first + front.leavesBy;
+    via[door >> 1] = from;
+    front.doors.push(door);
+    return false;
+  }
+
+  /** The doors from this one back to where its front began. */
+  #wayBack(door: number): number[] {
+    const way: number[] = [];
+    for (let at = door; at !== way.at(-1); at = this.#visits[at & 1]!.via[at >> 1]!) way.push(at);
+    return way;
+  }
+
+  /** Gives up the steps that the path takes backwards, then adds those that it takes forwards. */
+  #apply(doors: readonly number[]): void {
+    const steps = doors.slice(1).map((door, at) => [doors[at]! >> 1, door >> 1] as const);
+    for (const [from, to] of steps.filter(([u, v]) => u > v)) {
+      this.#next.delete(to);
+      this.#previous.delete(from);
+    }
+    for (const [from, to] of steps.filter(([u, v]) => u < v)) {
+      if (!this.#isOuter(from)) this.#next.set(from, to);
+      if (!this.#isOuter(to)) this.#previous.set(to, from);
     }
   }
+}
 
-  #forget(): void {
-    for (const paper of this.#touched) {
-      this.#next[paper] = none;
-      this.#previous[paper] = none;
-    }
-    this.#touched.length = 0;
-    this.#firsts.clear();
-  }
-
-  /** Looks for one more route, rerouting former ones if need be. Gives its end, or `none`. */
-  #search(start: number): number {
-    const rows = this.#rows;
-    const { targets } = rows;
-    const passages = this.#passages;
-    const next = this.#next;
-    const previous = this.#previous;
-    const stack = this.#stack;
-    const { stamps: enters, via: enteredFrom } = this.#entrances;
-    const { stamps: exits, via: exitedFrom } = this.#exits;
-    const enterStamp = takeStamps(this.#entrances, 1);
-    const exitStamp = takeStamps(this.#exits, 1);
-    exits[start] = exitStamp;
-    stack[0] = 2 * start + 1;
-    let size = 1;
-    while (size > 0) {
-      const side = stack[--size]!;
-      const u = side >> 1;
-      if ((side & 1) === 0) {
-        // Where a route runs through, one can only give up its step to here and go on from the paper before.
-        const before = previous[u]!;
-        const exit = before === none ? u : before;
-        if (before === start || exits[exit] === exitStamp) continue;
-        exits[exit] = exitStamp;
-        exitedFrom[exit] = u;
-        stack[size++] = 2 * exit + 1;
-        continue;
-      }
-      if (previous[u] !== none && enters[u] !== enterStamp) {
-        enters[u] = enterStamp;
-        enteredFrom[u] = u;
-        stack[size++] = 2 * u;
-      }
-      const end = rowEnd(rows, u);
-      for (let e = rowStart(rows, u); e < end; e++) {
-        const v = targets[e]!;
-        const passageV = passages[v]!;
-        if (passageV === passage.barred || enters[v] === enterStamp || v === next[u]) continue;
-        if (u === start && this.#firsts.has(v)) continue;
-        enteredFrom[v] = u;
-        if (passageV === passage.end) return v;
-        enters[v] = enterStamp;
-        stack[size++] = 2 * v;
-      }
-    }
-    return none;
-  }
-
-  /** Goes back along the search: steps from an exit to an entrance are added, those the other way are given up. */
-  #apply(start: number, end: number): void {
-    const added: [number, number][] = [];
-    let paper = end;
-    let atEntrance = true;
-    while (atEntrance || paper !== start) {
-      const before = (atEntrance ? this.#entrances : this.#exits).via[paper]!;
-      if (before !== paper) {
-        if (atEntrance) added.push([before, paper]);
-        else this.#giveUp(paper, before);
-      }
-      paper = before;
-      atEntrance = !atEntrance;
-    }
-    for (const [u, v] of added) {
-      if (u === start) this.#firsts.add(v);
-      else this.#next[u] = v;
-      if (this.#passages[v] !== passage.end) this.#previous[v] = u;
-      this.#touched.push(u, v);
-    }
-  }
-
-  #giveUp(u: number, v: number): void {
-    if (this.#next[u] === v) this.#next[u] = none;
-    if (this.#previous[v] === u) this.#previous[v] = none;
-  }
+function workAfterStep({ rows: { offsets }, leavesBy, doors, done, work }: Front): number {
+  const paper = doors[done]! >> 1;
+  return work + ((doors[done]! & 1) === leavesBy ? offsets[paper + 1]! - offsets[paper]! : 0);
 }

@@ -27,6 +27,11 @@ export function scaledAt({ mantissas, exponents }: ScaledNumbers, place: number)
   return { mantissa: mantissas[place]!, exponent: exponents[place]! };
 }
 
+export function setScaled({ mantissas, exponents }: ScaledNumbers, place: number, value: ScaledNumber): void {
+  mantissas[place] = value.mantissa;
+  exponents[place] = value.exponent;
+}
+
 export function multiply(a: ScaledNumber, b: ScaledNumber): ScaledNumber {
   return normalized(a.mantissa * b.mantissa, a.exponent + b.exponent);
 }

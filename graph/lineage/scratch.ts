@@ -18,7 +18,9 @@ export interface Scratch {
 }
 
 const idle: Scratch[] = [];
-const maxIdle = 4;
+const maxIdle = 2;
+/** Stamps stay small integers, whose differences fit into 32 bits. */
+const mostStamps = 2 ** 30;
 
 /** Takes working memory for a graph of that many papers; give it back with `returnScratch`. */
 export function borrowScratch(paperCount: number): Scratch {
@@ -45,7 +47,7 @@ export function returnScratch(scratch: Scratch): void {
 
 /** The first of `count` stamps above all used so far; clears the old ones when the numbers run out. */
 export function takeStamps(scratch: Scratch, count: number): number {
-  if (scratch.nextStamp + count > 0xffffffff) {
+  if (scratch.nextStamp + count > mostStamps) {
     scratch.stamps.fill(0);
     scratch.nextStamp = 1;
   }

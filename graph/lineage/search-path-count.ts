@@ -19,8 +19,9 @@ import {
   scaledAt,
   scaledNumbers,
   scaleUp,
+  setScaled,
 } from './scaled-numbers.ts';
-import { rowEnd, rowLength, rowStart, type WalkRows } from './walk-rows.ts';
+import { rowEnd, rowOf, rowStart, type WalkRows } from './walk-rows.ts';
 
 export const searchPathMethods = ['spc', 'splc', 'spnp'] as const;
 export type SearchPathMethod = (typeof searchPathMethods)[number];
@@ -31,27 +32,25 @@ export interface SearchPathCounts {
   readonly arriving: ScaledNumbers;
   /** Per paper: paths that begin in it, going to newer papers. */
   readonly leaving: ScaledNumbers;
+  /** Per paper: 1 if no paper cites it. */
+  readonly isTip: Uint8Array;
   /** Paths from foundations to tips under SPC, whole or begun anywhere under the others. A lone paper is a path. */
   readonly total: ScaledNumber;
 }
 
 /** Counts the paths through each paper. Cost: O(papers + citations). */
-export function searchPathCounts(dag: LineageDag, method: SearchPathMethod): SearchPathCounts {
-  const arriving = scaledNumbers(dag.paperCount);
-  const leaving = scaledNumbers(dag.paperCount);
-  const anyStart = method !== 'spc';
-  const anyEnd = method === 'spnp';
-  const plainly = sumPlainly(dag.references, 'ascending', anyStart, arriving.mantissas);
-  if (!plainly) for (let u = 0; u < dag.paperCount; u++) sumScaled(dag.references, u, anyStart, arriving);
-  if (!plainly || !sumPlainly(dag.citations, 'descending', anyEnd, leaving.mantissas)) {
-    for (let u = dag.paperCount - 1; u >= 0; u--) sumScaled(dag.citations, u, anyEnd, leaving);
-  }
-  let total: ScaledNumber = { mantissa: 0, exponent: 0 };
-  for (let u = 0; u < dag.paperCount; u++) {
-    const isTip = rowLength(dag.citations, u) === 0;
-    if (anyEnd || isTip) total = add(total, scaledAt(arriving, u));
-  }
-  return { method, arriving, leaving, total };
+export function searchPathCounts({ paperCount, references }: LineageDag, method: SearchPathMethod): SearchPathCounts {
+  const empty = () => ({
+    method,
+    arriving: scaledNumbers(paperCount),
+    leaving: scaledNumbers(paperCount),
+    isTip: new Uint8Array(paperCount),
+  });
+  const counts = empty();
+  countArriving(references, counts);
+  const total = countLeaving(references, counts);
+  // No count exceeds the total, which nearly always fits without an exponent.
+  return total < scaleUp ? { ...counts, total: { mantissa: total, exponent: 0 } } : countScaled(references, empty());
 }
 
 /** The weight of one citation; it need not exist. */
@@ -59,37 +58,56 @@ export function searchPathWeight(counts: SearchPathCounts, citing: number, cited
   return multiply(scaledAt(counts.arriving, cited), scaledAt(counts.leaving, citing));
 }
 
-/**
- * Sets each number to the sum of its neighbours', plus one if paths may begin there or it has no neighbours. Says whether all
- * stay below 2^512, so that no exponents are needed: nearly always, and half of the work.
- */
-function sumPlainly(
-  rows: WalkRows,
-  order: 'ascending' | 'descending',
-  beginsHere: boolean,
-  numbers: Float64Array,
-): boolean {
-  const { rowCount: count, targets } = rows;
-  const step = order === 'ascending' ? 1 : -1;
-  let u = order === 'ascending' ? 0 : count - 1;
-  let largest = 0;
-  for (let i = 0; i < count; i++, u += step) {
+type Counts = Omit<SearchPathCounts, 'total'>;
+
+function countArriving(rows: WalkRows, { method, arriving: { mantissas: arriving } }: Counts): void {
+  const { rowCount, targets } = rows;
+  const startsAnywhere = method !== 'spc';
+  for (let u = 0; u < rowCount; u++) {
     const start = rowStart(rows, u);
     const end = rowEnd(rows, u);
-    let sum = beginsHere || start === end ? 1 : 0;
-    for (let e = start; e < end; e++) sum += numbers[targets[e]!]!;
-    numbers[u] = sum;
-    if (sum > largest) largest = sum;
+    let sum = startsAnywhere || start === end ? 1 : 0;
+    for (let e = start; e < end; e++) sum += arriving[targets[e]!]!;
+    arriving[u] = sum;
   }
-  return largest < scaleUp;
 }
 
-/** The same for one paper, with exponents. */
-function sumScaled(rows: WalkRows, u: number, beginsHere: boolean, numbers: ScaledNumbers): void {
-  const start = rowStart(rows, u);
-  const end = rowEnd(rows, u);
-  let sum: ScaledNumber = { mantissa: beginsHere || start === end ? 1 : 0, exponent: 0 };
-  for (let e = start; e < end; e++) sum = add(sum, scaledAt(numbers, rows.targets[e]!));
-  numbers.mantissas[u] = sum.mantissa;
-  numbers.exponents[u] = sum.exponent;
+/** Hands each paper's count down to its references, so that no rows of citations are needed. Returns the total. */
+function countLeaving(rows: WalkRows, { method, arriving, leaving: { mantissas: leaving }, isTip }: Counts): number {
+  const { rowCount, targets } = rows;
+  const endsAnywhere = method === 'spnp';
+  let total = 0;
+  for (let u = rowCount - 1; u >= 0; u--) {
+    if (leaving[u] === 0) isTip[u] = 1;
+    if (endsAnywhere || isTip[u] === 1) {
+      leaving[u]!++;
+      total += arriving.mantissas[u]!;
+    }
+    const paths = leaving[u]!;
+    const end = rowEnd(rows, u);
+    for (let e = rowStart(rows, u); e < end; e++) leaving[targets[e]!]! += paths;
+  }
+  return total;
+}
+
+/** Does both with exponents. */
+function countScaled(rows: WalkRows, counts: Counts): SearchPathCounts {
+  const { method, arriving, leaving, isTip } = counts;
+  const one = { mantissa: 1, exponent: 0 };
+  const addTo = (numbers: ScaledNumbers, u: number, more: ScaledNumber) =>
+    setScaled(numbers, u, add(scaledAt(numbers, u), more));
+  for (let u = 0; u < rows.rowCount; u++) {
+    for (const cited of rowOf(rows, u)) addTo(arriving, u, scaledAt(arriving, cited));
+    if (method !== 'spc' || arriving.mantissas[u] === 0) addTo(arriving, u, one);
+  }
+  let total: ScaledNumber = { mantissa: 0, exponent: 0 };
+  for (let u = rows.rowCount - 1; u >= 0; u--) {
+    if (leaving.mantissas[u] === 0) isTip[u] = 1;
+    if (method === 'spnp' || isTip[u] === 1) {
+      addTo(leaving, u, one);
+      total = add(total, scaledAt(arriving, u));
+    }
+    for (const cited of rowOf(rows, u)) addTo(leaving, cited, scaledAt(leaving, u));
+  }
+  return { ...counts, total };
 }

@@ -14,20 +14,19 @@ export function similarToSeveral(
 ): SimilarPaper[] {
   const known = new Set(given.map(([paper]) => paper));
   const found = completeList(graph, titles, normalized(given)).filter(([paper]) => !known.has(paper));
-  const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
-  const referencesOf = (paper: number) =>
-    referenceTargets.subarray(referenceOffsets[paper]!, referenceOffsets[paper + 1]!);
-  const citersOf = (paper: number) => citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
   const best = found.slice(0, limit);
-  const sharedIn = (rowOf: (paper: number) => Uint32Array) =>
+  const sharedIn = (offsets: Uint32Array, targets: Uint32Array) =>
     withSums(graph, (ofGiven) => {
-      for (const paper of known) {
-        const row = rowOf(paper);
-        for (let i = 0; i < row.length; i++) ofGiven.add(row[i]!, 1);
-      }
-      return best.map(([paper]) => rowOf(paper).reduce((sum, other) => sum + Math.sign(ofGiven.weights[other]!), 0));
+      for (const paper of known) ofGiven.addRow(offsets, targets, paper, 1);
+      return best.map(([paper]) => {
+        let shared = 0;
+        for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++)
+          shared += Number(ofGiven.weights[targets[e]!] !== 0);
+        return shared;
+      });
     });
-  const [citers, references] = [sharedIn(citersOf), sharedIn(referencesOf)];
+  const citers = sharedIn(graph.citationOffsets, graph.citationSources);
+  const references = sharedIn(graph.referenceOffsets, graph.referenceTargets);
   return best.map(([paper, score], at) => ({
     paper,
     score: score / best[0]![1],

@@ -2,9 +2,10 @@
  * The chains that tell best how an older paper led to a newer one: not only short, but made of citations by which one paper
  * comes from another.
  */
+
+import type { Chains } from './between.ts';
 import type { CitationGraph } from './citation-graph.ts';
 import { Descent, type DescentFacts } from './descent.ts';
-import type { LineageDag } from './lineage-dag.ts';
 import { kShortestPaths } from './ranked-paths.ts';
 
 /** Chains looked at: the shortest. */
@@ -20,24 +21,13 @@ const leastPart = 1 / 3;
 
 /**
  * At most `limit` chains, best first, each from the newer paper to the older one. Empty when none joins the two.
- * @param between see `lineageBetween`
  */
-export function tellingPaths(
-  graph: CitationGraph,
-  facts: DescentFacts,
-  between: LineageDag,
-  limit: number,
-): number[][] {
-  const descents = new Map<number, Descent>();
-  const certainty = (citing: number, cited: number): number => {
-    if (!descents.has(citing)) descents.set(citing, new Descent(graph, facts, citing));
-    const isUnstated =
-      facts.strength?.kind(citing, cited) === undefined && (facts.strength?.kindsOf(citing).length ?? 0) > 0;
-    return descents.get(citing)!.from(cited).certainty * (isUnstated ? unstated : 1);
-  };
-  const all = kShortestPaths(between, candidates).map((path) => ({
+export function tellingPaths(graph: CitationGraph, facts: DescentFacts, between: Chains, limit: number): number[][] {
+  const shortest = kShortestPaths(between, candidates);
+  const certainties = certaintiesOfSteps(graph, facts, shortest);
+  const all = shortest.map((path) => ({
     path,
-    worth: path.slice(1).reduce((worth, cited, at) => worth * perStep * certainty(path[at]!, cited), 1),
+    worth: path.slice(1).reduce((worth, cited, at) => worth * perStep * certainties.get(path[at]!)!.get(cited)!, 1),
   }));
   const least = leastPart * Math.max(...all.map(({ worth }) => worth));
   const waiting = all.filter(({ worth }) => worth >= least);
@@ -52,4 +42,26 @@ export function tellingPaths(
     for (const paper of best.path) seen.add(paper);
   }
   return chosen;
+}
+
+/** Scores each step of the chains once. The result is by citing, then by cited paper. */
+function certaintiesOfSteps(
+  graph: CitationGraph,
+  facts: DescentFacts,
+  paths: readonly (readonly number[])[],
+): Map<number, Map<number, number>> {
+  const steps = new Map<number, Map<number, number>>();
+  for (const path of paths) {
+    for (let at = 1; at < path.length; at++)
+      steps.set(path[at - 1]!, (steps.get(path[at - 1]!) ?? new Map()).set(path[at]!, 0));
+  }
+  for (const [citing, certainties] of steps) {
+    const descent = new Descent(graph, facts, citing);
+    const statesSome = (facts.strength?.kindsOf(citing).length ?? 0) > 0;
+    for (const cited of certainties.keys()) {
+      const isUnstated = statesSome && facts.strength?.kind(citing, cited) === undefined;
+      certainties.set(cited, descent.from(cited).certainty * (isUnstated ? unstated : 1));
+    }
+  }
+  return steps;
 }

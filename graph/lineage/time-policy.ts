@@ -10,8 +10,9 @@
  *    of unequal precision can contradict (a paper of March cites one of "that year" which cites one of May, which the
  *    first cites against time). Such a chain counts as a cycle and is cut in step 2.
  */
-import { type CompressedRows, rowHolds } from './compressed-rows.ts';
+import { type CompressedRows, identity, rowHolds } from './compressed-rows.ts';
 import { type Arcs, feedbackOrder } from './feedback-arc-set.ts';
+import type { Steps } from './steps.ts';
 import { mutualGroups, stronglyConnected } from './strongly-connected.ts';
 import { topologicalPlaces } from './topological-order.ts';
 import { asWalkRows } from './walk-rows.ts';
@@ -59,23 +60,28 @@ const maxCycles = 1000;
  * Decides for all citations; `references` by rank, rows ascending. Cost: O(citations), inside circles times a logarithm.
  * @param timesCited by rank; counted unless given
  */
-export function applyTimePolicy(
+export function* applyTimePolicy(
   references: CompressedRows,
   dates: DatedPapers,
   timesCited?: Uint32Array,
-): TimePolicyDecision {
+): Steps<TimePolicyDecision> {
   const count = references.offsets.length - 1;
   const state = new Uint8Array(references.targets.length);
   if (!markAgainstTime(references, dates, state)) {
-    const numberOf = Uint32Array.from({ length: count }, (_, u) => u);
+    const numberOf = identity(count);
     return { numberOf, setAside: () => listSetAside(references, dates, state, undefined), mutualGroups: [] };
   }
-  const precedence = precedenceRows(references, state);
+  yield;
+  const firsts = firstsOfBlocks(references, state);
+  const precedence = precedenceRows(references, state, firsts);
+  yield;
   const components = stronglyConnected(asWalkRows(precedence), 'last');
   const groups = mutualGroups(components);
+  yield;
   const cited = groups.length === 0 ? new Uint32Array() : (timesCited ?? citationCounts(references));
   for (const members of groups) breakCycles(references, dates, state, oldestFirst(members, dates, cited));
-  const acyclic = groups.length === 0 ? precedence : precedenceRows(references, state);
+  yield;
+  const acyclic = groups.length === 0 ? precedence : precedenceRows(references, state, firsts);
   return {
     numberOf: topologicalPlaces(acyclic),
     setAside: () => listSetAside(references, dates, state, { rows: precedence, componentOf: components.componentOf }),
@@ -89,30 +95,49 @@ function markAgainstTime(references: CompressedRows, dates: DatedPapers, state: 
   const { firstDays, lastDays } = dates;
   let upward = false;
   for (let u = 0; u < offsets.length - 1; u++) {
-    const end = offsets[u + 1]!;
-    const lastDay = lastDays[u]!;
-    for (let e = offsets[u]!; e < end; e++) {
-      const v = targets[e]!;
-      if (lastDay < firstDays[v]!) state[e] = againstTime;
-      else if (v > u) upward = true;
+    // Only a citation of a higher rank can be against time, and those end the row.
+    for (let e = offsets[u + 1]! - 1; e >= offsets[u]! && targets[e]! > u; e--) {
+      if (lastDays[u]! < firstDays[targets[e]!]!) state[e] = againstTime;
+      else upward = true;
     }
   }
   return upward;
 }
 
-/** Row u: the papers that must be numbered after u. A citation set aside binds the other way round. */
-function precedenceRows(references: CompressedRows, state: Uint8Array): CompressedRows {
-  const { offsets, targets } = references;
+/**
+ * Cuts the ranks into blocks that no kept citation leaves upwards, and returns the first rank of each paper's block. Circles lie
+ * within a block, and papers change places only there. Where all papers have a year, a block is at most one year.
+ */
+function firstsOfBlocks({ offsets, targets }: CompressedRows, state: Uint8Array): Uint32Array {
+  const firsts = new Uint32Array(offsets.length - 1);
+  let last = -1;
+  for (let u = 0; u < firsts.length; u++) {
+    firsts[u] = u > last ? u : firsts[u - 1]!;
+    for (let e = offsets[u + 1]! - 1; e >= offsets[u]! && targets[e]! > u; e--) {
+      if (state[e] === kept) last = Math.max(last, targets[e]!);
+    }
+  }
+  return firsts;
+}
+
+/**
+ * Row u: the papers that must be numbered after u. A citation set aside binds the other way round. Citations of earlier blocks are
+ * left out, because the order of the blocks satisfies them.
+ */
+function precedenceRows({ offsets, targets }: CompressedRows, state: Uint8Array, firsts: Uint32Array): CompressedRows {
   const count = offsets.length - 1;
   const starts = new Uint32Array(count + 1);
+  const inBlock = new Uint32Array(count);
   for (let u = 0; u < count; u++) {
-    for (let e = offsets[u]!; e < offsets[u + 1]!; e++) starts[(state[e] === kept ? targets[e]! : u) + 1]!++;
+    let e = offsets[u + 1]! - 1;
+    for (; e >= offsets[u]! && targets[e]! >= firsts[u]!; e--) starts[(state[e] === kept ? targets[e]! : u) + 1]!++;
+    inBlock[u] = e + 1;
   }
   for (let u = 0; u < count; u++) starts[u + 1]! += starts[u]!;
   const cursor = starts.slice(0, count);
-  const later = new Uint32Array(targets.length);
+  const later = new Uint32Array(starts[count]!);
   for (let u = 0; u < count; u++) {
-    for (let e = offsets[u]!; e < offsets[u + 1]!; e++) {
+    for (let e = inBlock[u]!; e < offsets[u + 1]!; e++) {
       const v = targets[e]!;
       if (state[e] === kept) later[cursor[v]!++] = u;
       else later[cursor[u]!++] = v;
@@ -123,7 +148,7 @@ function precedenceRows(references: CompressedRows, state: Uint8Array): Compress
 
 function citationCounts({ offsets, targets }: CompressedRows): Uint32Array {
   const counts = new Uint32Array(offsets.length - 1);
-  for (const cited of targets) counts[cited]!++;
+  for (let e = 0; e < targets.length; e++) counts[targets[e]!]!++;
   return counts;
 }
 

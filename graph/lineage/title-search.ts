@@ -16,15 +16,22 @@ export function searchTitles(
   query: Iterable<readonly [word: number, weight: number]>,
   sums: WeightSums,
 ): void {
-  const { ofPaper, papersOf, rarities, titled } = titles;
-  const meanLength = titled === 0 ? 1 : ofPaper.targets.length / titled;
+  const {
+    lengths,
+    rarities,
+    titled,
+    papersOf: { offsets, targets },
+  } = titles;
+  const meanLength = titled === 0 ? 1 : targets.length / titled;
+  const byLength = new Float64Array(256);
   for (const [word, weight] of query) {
-    const end = papersOf.offsets[word + 1]!;
     const most = weight * rarities[word]! * (k1 + 1);
-    for (let e = papersOf.offsets[word]!; e < end; e++) {
-      const paper = papersOf.targets[e]!;
-      const length = ofPaper.offsets[paper + 1]! - ofPaper.offsets[paper]!;
-      sums.add(paper, most / (1 + k1 * (1 - b + (b * length) / meanLength)));
-    }
+    for (let length = 0; length < 256; length++)
+      byLength[length] = most / (1 + k1 * (1 - b + (b * length) / meanLength));
+    addScores(targets.subarray(offsets[word]!, offsets[word + 1]!), lengths, byLength, sums);
   }
+}
+
+function addScores(papers: Uint32Array, lengths: Uint8Array, byLength: Float64Array, sums: WeightSums): void {
+  for (let i = 0; i < papers.length; i++) sums.add(papers[i]!, byLength[lengths[papers[i]!]!]!);
 }

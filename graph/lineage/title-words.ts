@@ -4,22 +4,32 @@
  */
 import { searchWords } from '../model/folding.ts';
 import { stopWords } from './cluster-stop-words.ts';
-import { type CompressedRows, transpose } from './compressed-rows.ts';
-import { type GrowingArray, growingUint32 } from './growing-arrays.ts';
+import { type CompressedRows, identity, joinedRows, rowHolds, transpose } from './compressed-rows.ts';
+import { growingUint32 } from './growing-arrays.ts';
+import { StringTable, stringList } from './string-table.ts';
 
-export interface TitleWords {
-  readonly paperCount: number;
-  /** The distinct words of each paper, in the order of its title. */
-  readonly ofPaper: CompressedRows;
-  readonly numberOf: ReadonlyMap<string, number>;
+export interface Vocabulary {
+  /** Numbered in the order in which they first occur. */
+  readonly words: StringTable;
   /** BM25's weight of each word: the fewer papers have it, the more it says. Always above 0. */
   readonly rarities: Float64Array;
   /** Papers that have words at all. */
   readonly titled: number;
 }
 
-/** Finds papers by their words. */
-export interface WordIndex extends TitleWords {
+export interface TitleWords extends Vocabulary {
+  /** The distinct words of each paper, in the order of its title. */
+  readonly ofPaper: CompressedRows;
+}
+
+/** Finds papers by the words of their titles and of further texts. The words of titles keep their numbers. */
+export interface WordIndex extends Vocabulary {
+  /** The same rows as `TitleWords.ofPaper`, not a copy. */
+  readonly ofTitle: CompressedRows;
+  /** By paper: the words that only its further text has. */
+  readonly further: ReadonlyMap<number, readonly number[]>;
+  /** How many words each paper has, at most 255. */
+  readonly lengths: Uint8Array;
   /** The papers of each word, ascending. */
   readonly papersOf: CompressedRows;
 }
@@ -27,54 +37,75 @@ export interface WordIndex extends TitleWords {
 /** @param titles by paper number; names under which a paper is known may follow its title. Null: unknown */
 export function titleWords(titles: readonly (string | null)[]): TitleWords {
   const numberOf = new Map<string, number>();
-  return collected(titles.length, numberOf, (paper, words) => {
+  const targets = growingUint32();
+  const offsets = new Uint32Array(titles.length + 1);
+  for (let paper = 0; paper < titles.length; paper++) {
     const title = titles[paper];
-    if (title) for (const word of distinctWords(title)) words.push(numberIn(numberOf, word));
-  });
+    if (title) for (const word of distinctWords(title)) targets.push(numberIn(numberOf, word));
+    offsets[paper + 1] = targets.length;
+  }
+  const ofPaper = { offsets, targets: targets.toArray() };
+  return { ofPaper, ...vocabulary(new StringTable(stringList([...numberOf.keys()])), ofPaper) };
 }
 
 /**
- * The words of papers that stand in one index or the other, as if all had been read at once.
- * @param placeOf the index of each paper, and its number there
+ * Joins the words of two sets of titles, with the same result as reading all titles at once.
+ * @param formerOf the number of each paper in `known`; -1: its title is in `fresh`, under its own number
  */
-export function joinedTitleWords(
-  indexes: readonly [TitleWords, TitleWords],
-  paperCount: number,
-  placeOf: (paper: number) => readonly [index: 0 | 1, paper: number],
-): TitleWords {
-  const numberOf = new Map<string, number>();
-  const texts = indexes.map((index) => [...index.numberOf.keys()]);
-  /** One more than the new number, by index and number there. */
-  const numbers = texts.map(({ length }) => new Uint32Array(length));
-  return collected(paperCount, numberOf, (paper, words) => {
-    const [index, place] = placeOf(paper);
-    const { offsets, targets } = indexes[index].ofPaper;
-    for (let e = offsets[place]!; e < offsets[place + 1]!; e++) {
-      const word = targets[e]!;
-      words.push((numbers[index]![word] ||= numberIn(numberOf, texts[index]![word]!) + 1) - 1);
+export function joinedTitleWords(known: TitleWords, fresh: TitleWords, formerOf: Int32Array): TitleWords {
+  const numbers = Array.from(fresh.words, (word, number) => known.words.numberOf(word) ?? known.words.length + number);
+  const ofFresh = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((word) => numbers[word]!) };
+  const ofPaper = joinedRows(known.ofPaper, ofFresh, formerOf);
+  const { targets } = ofPaper;
+  const order = growingUint32();
+  const numberOf = new Int32Array(known.words.length + fresh.words.length).fill(-1);
+  for (let e = 0; e < targets.length; e++) {
+    const word = targets[e]!;
+    if (numberOf[word]! < 0) {
+      numberOf[word] = order.length;
+      order.push(word);
     }
-  });
+    targets[e] = numberOf[word]!;
+  }
+  return { ofPaper, ...vocabulary(new StringTable(known.words.pick(order.toArray(), fresh.words)), ofPaper) };
 }
 
-/** Finds papers by the words of their titles, and of further texts by paper number. The words of titles keep their numbers. */
+/** @param texts further texts by paper number */
 export function wordIndex(titles: TitleWords, texts: ReadonlyMap<number, string> = new Map()): WordIndex {
-  const words = texts.size === 0 ? titles : withMoreWords(titles, texts);
-  return { ...words, papersOf: transpose(words.ofPaper, words.numberOf.size) };
+  const { ofPaper: ofTitle, words: known } = titles;
+  const added = new Map<string, number>();
+  const further = new Map<number, readonly number[]>();
+  for (const [paper, text] of [...texts].sort(([a], [b]) => a - b)) {
+    const all = distinctWords(text).map((word) => known.numberOf(word) ?? known.length + numberIn(added, word));
+    further.set(
+      paper,
+      all.filter((word) => !titleHas(ofTitle, paper, word)),
+    );
+  }
+  const count = known.length + added.size;
+  const words = added.size === 0 ? known : new StringTable(known.pick(identity(count), stringList([...added.keys()])));
+  const rows = further.size === 0 ? ofTitle : withFurtherWords(ofTitle, further);
+  const lengths = new Uint8Array(rows.offsets.length - 1);
+  for (let paper = 0; paper < lengths.length; paper++) {
+    lengths[paper] = Math.min(255, rows.offsets[paper + 1]! - rows.offsets[paper]!);
+  }
+  return { ...vocabulary(words, rows), ofTitle, further, lengths, papersOf: transpose(rows, count) };
 }
 
-function withMoreWords(titles: TitleWords, texts: ReadonlyMap<number, string>): TitleWords {
-  const numberOf = new Map(titles.numberOf);
-  const { offsets, targets } = titles.ofPaper;
-  return collected(titles.paperCount, numberOf, (paper, words) => {
-    for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) words.push(targets[e]!);
-    const text = texts.get(paper);
-    if (text === undefined) return;
-    const own = targets.subarray(offsets[paper]!, offsets[paper + 1]!);
-    for (const word of distinctWords(text)) {
-      const number = numberIn(numberOf, word);
-      if (!own.includes(number)) words.push(number);
-    }
-  });
+/** @param further in the order of the papers */
+function withFurtherWords(ofTitle: CompressedRows, further: WordIndex['further']): CompressedRows {
+  const offsets = new Uint32Array(ofTitle.offsets.length);
+  const size = [...further.values()].reduce((sum, { length }) => sum + length, ofTitle.targets.length);
+  const targets = new Uint32Array(size);
+  let first = 0;
+  for (const [last, words] of [...further, [offsets.length - 2, []] as const]) {
+    const shift = offsets[first]! - ofTitle.offsets[first]!;
+    targets.set(ofTitle.targets.subarray(ofTitle.offsets[first]!, ofTitle.offsets[last + 1]!), offsets[first]);
+    for (; first <= last; first++) offsets[first + 1] = ofTitle.offsets[first + 1]! + shift;
+    targets.set(words, offsets[first]);
+    offsets[first]! += words.length;
+  }
+  return { offsets, targets };
 }
 
 function numberIn(numberOf: Map<string, number>, word: string): number {
@@ -83,52 +114,43 @@ function numberIn(numberOf: Map<string, number>, word: string): number {
   return number;
 }
 
-/** @param addWords adds the words of a paper; called once for each, in order, and may add to `numberOf` */
-function collected(
-  paperCount: number,
-  numberOf: ReadonlyMap<string, number>,
-  addWords: (paper: number, words: GrowingArray<Uint32Array>) => void,
-): TitleWords {
-  const targets = growingUint32();
-  const offsets = new Uint32Array(paperCount + 1);
+function vocabulary(words: StringTable, { offsets, targets }: CompressedRows): Vocabulary {
   let titled = 0;
-  for (let paper = 0; paper < paperCount; paper++) {
-    addWords(paper, targets);
-    offsets[paper + 1] = targets.length;
-    if (offsets[paper + 1]! > offsets[paper]!) titled++;
-  }
-  const ofPaper = { offsets, targets: targets.toArray() };
-  const having = new Uint32Array(numberOf.size);
-  for (let e = 0; e < ofPaper.targets.length; e++) having[ofPaper.targets[e]!]!++;
-  const rarities = Float64Array.from(having, (count) => Math.log(1 + (titled - count + 0.5) / (count + 0.5)));
-  return { paperCount, ofPaper, numberOf, rarities, titled };
+  for (let paper = 1; paper < offsets.length; paper++) if (offsets[paper]! > offsets[paper - 1]!) titled++;
+  const having = new Float64Array(words.length);
+  for (let e = 0; e < targets.length; e++) having[targets[e]!]!++;
+  return { words, titled, rarities: having.map((count) => Math.log(1 + (titled - count + 0.5) / (count + 0.5))) };
 }
 
-/** The numbers of the words of a text that some title has, each once. */
-export function knownWords({ numberOf }: TitleWords, text: string): number[] {
-  return distinctWords(text).flatMap((word) => numberOf.get(word) ?? []);
+export function titleHas({ offsets, targets }: CompressedRows, paper: number, word: number): boolean {
+  for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) if (targets[e] === word) return true;
+  return false;
+}
+
+/** The words of a paper's title, then those of its further text. */
+export function wordsOfPaper({ ofTitle: { offsets, targets }, further }: WordIndex, paper: number): number[] {
+  return [...targets.subarray(offsets[paper]!, offsets[paper + 1]!), ...(further.get(paper) ?? [])];
+}
+
+/** The numbers of the words of a text that some paper has, each once. */
+export function knownWords({ words }: Vocabulary, text: string): number[] {
+  return distinctWords(text).flatMap((word) => words.numberOf(word) ?? []);
 }
 
 /** Whether the title of a paper has all words of a text. */
-export function hasWords({ ofPaper, numberOf }: TitleWords, paper: number, text: string): boolean {
-  const own = ofPaper.targets.subarray(ofPaper.offsets[paper]!, ofPaper.offsets[paper + 1]!);
-  return distinctWords(text).every((word) => own.includes(numberOf.get(word) ?? -1));
+export function hasWords({ ofPaper, words }: TitleWords, paper: number, text: string): boolean {
+  return distinctWords(text).every((word) => titleHas(ofPaper, paper, words.numberOf(word) ?? -1));
 }
 
-/**
- * The papers whose titles have all words of a text, ascending; none for a text without words.
- * @param index of these titles, with or without further texts
- */
-export function papersWithWords({ ofPaper, numberOf }: TitleWords, { papersOf }: WordIndex, text: string): Uint32Array {
-  const words = distinctWords(text).map((word) => numberOf.get(word));
-  const papersWith = (word: number) => papersOf.targets.subarray(papersOf.offsets[word]!, papersOf.offsets[word + 1]!);
-  const known = words.filter((word) => word !== undefined);
-  const [rarest] = [...known].sort((a, b) => papersWith(a).length - papersWith(b).length);
-  if (rarest === undefined || known.length < words.length) return new Uint32Array();
-  return papersWith(rarest).filter((paper) => {
-    const own = ofPaper.targets.subarray(ofPaper.offsets[paper]!, ofPaper.offsets[paper + 1]!);
-    return known.every((word) => own.includes(word));
-  });
+/** The papers whose titles have all words of a text, ascending; none for a text without words. */
+export function papersWithWords(index: WordIndex, text: string): Uint32Array {
+  const { offsets, targets } = index.papersOf;
+  const papersWith = (word: number) => targets.subarray(offsets[word]!, offsets[word + 1]!);
+  const known = knownWords(index, text).sort((a, b) => papersWith(a).length - papersWith(b).length);
+  if (known.length === 0 || known.length < distinctWords(text).length) return new Uint32Array();
+  const second = known[1] ?? known[0]!;
+  const hasAll = (paper: number) => known.every((word) => titleHas(index.ofTitle, paper, word));
+  return papersWith(known[0]!).filter((paper) => rowHolds(index.papersOf, second, paper) && hasAll(paper));
 }
 
 export function distinctWords(text: string): string[] {

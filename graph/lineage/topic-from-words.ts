@@ -35,24 +35,22 @@ export function topicFromWords(graph: CitationGraph, titles: WordIndex, text: st
  * What a word counts beside its rarity. Papers on "distillation" cite papers on distillation; those that speak of "challenges"
  * hardly cite more papers with challenges than others do, so that word says little of a topic, however rare it is.
  */
-function topicality(graph: CitationGraph, { ofPaper, papersOf, rarities, titled }: WordIndex, word: number): number {
+function topicality(graph: CitationGraph, { lengths, papersOf, rarities, titled }: WordIndex, word: number): number {
   const { referenceOffsets, referenceTargets } = graph;
   const having = papersOf.targets.subarray(papersOf.offsets[word]!, papersOf.offsets[word + 1]!);
   const usual = having.length / titled;
-  const alike = withSums(graph, (has) => {
-    for (const paper of having) has.add(paper, 1);
-    let [cited, same] = [assumed, assumed * usual];
-    for (let at = 0; at < having.length; at += Math.ceil(having.length / sample)) {
-      const end = referenceOffsets[having[at]! + 1]!;
-      for (let e = referenceOffsets[having[at]!]!; e < end; e++) {
-        const other = referenceTargets[e]!;
-        if (ofPaper.offsets[other] === ofPaper.offsets[other + 1]) continue;
-        cited++;
-        same += has.weights[other]!;
-      }
+  const has = new Uint8Array(graph.paperCount);
+  for (let at = 0; at < having.length; at++) has[having[at]!] = 1;
+  let cited = 0;
+  let same = 0;
+  for (let at = 0; at < having.length; at += Math.ceil(having.length / sample)) {
+    const end = referenceOffsets[having[at]! + 1]!;
+    for (let e = referenceOffsets[having[at]!]!; e < end; e++) {
+      if (lengths[referenceTargets[e]!]! > 0) cited++;
+      same += has[referenceTargets[e]!]!;
     }
-    return same / cited;
-  });
+  }
+  const alike = (same + assumed * usual) / (cited + assumed);
   return Math.sqrt(Math.log(1 + alike / usual) / rarities[word]!);
 }
 

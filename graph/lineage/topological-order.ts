@@ -18,14 +18,16 @@ export function topologicalPlaces(later: CompressedRows): Uint32Array {
   for (let e = 0; e < targets.length; e++) missing[targets[e]!]!++;
   const places = new Uint32Array(count);
   const ready = new RankHeap(count);
-  for (let u = 0; u < count; u++) if (missing[u] === 0) ready.push(u);
+  // Go through the ranks in order. Only papers that had to wait when it was their turn pass through the heap.
+  let turn = 0;
   for (let place = 0; place < count; place++) {
-    const u = ready.pop();
+    if (ready.isEmpty) while (missing[turn]! > 0) turn++;
+    const u = ready.isEmpty ? turn++ : ready.pop();
     places[u] = place;
     const end = offsets[u + 1]!;
     for (let e = offsets[u]!; e < end; e++) {
       const v = targets[e]!;
-      if (--missing[v]! === 0) ready.push(v);
+      if (--missing[v]! === 0 && v < turn) ready.push(v);
     }
   }
   return places;
@@ -38,6 +40,10 @@ class RankHeap {
 
   constructor(capacity: number) {
     this.#ranks = new Uint32Array(capacity);
+  }
+
+  get isEmpty(): boolean {
+    return this.#size === 0;
   }
 
   push(rank: number): void {

@@ -1,31 +1,34 @@
 /**
- * Owns the walk that answers "what came before" and "what builds on this": breadth first, level by level, with the paper
- * through which each was found.
+ * Owns the walk that answers "what came before" and "what builds on this": breadth first, level by level.
+ *
+ * Visited papers are bits, so that they stay in the processor's cache and each level is read off in order. When a level is large,
+ * the papers not yet visited look for a visited neighbour instead (S. Beamer, K. Asanović and D. Patterson 2012,
+ * "Direction-optimizing breadth-first search", doi:10.1109/SC.2012.50).
  */
 import type { LineageDirection } from '../model/citation.ts';
 import { StemmaError } from '../model/errors.ts';
 import type { CitationGraph } from './citation-graph.ts';
-import { borrowScratch, returnScratch, type Scratch } from './scratch.ts';
-import { rowEnd, rowStart, toNeighbours, type WalkRows, type Within, walkRows } from './walk-rows.ts';
+import { rowHolds } from './compressed-rows.ts';
+import { borrowScratch, returnScratch } from './scratch.ts';
+import { firstCommon, lowestBit } from './sorted-numbers.ts';
+import { opposite, rowEnd, rowOf, rowStart, toNeighbours, type WalkRows, type Within, walkRows } from './walk-rows.ts';
 
 export interface TraversalOptions {
   /** Default `lineage`. */
   readonly within?: Within;
   /** Steps from the roots; default without bound, 0 reaches nothing. */
   readonly maxDepth?: number;
-  /** Papers numbered below are not entered: what is asked for lies above. Default 0. */
-  readonly oldest?: number;
 }
 
 export interface Traversal {
   /** Papers reached, by depth, then number; never a root. */
   readonly papers: Uint32Array;
-  /** Steps from the nearest root, of each. */
-  readonly depths: Uint32Array;
-  /** The neighbour of each one step nearer to a root; the smallest number where there are several. */
-  readonly via: Uint32Array;
   /** How many papers at each depth; the first entry counts the roots. */
   readonly countsByDepth: readonly number[];
+  /** Steps from the nearest root; -1 for a paper that was not reached. */
+  depthOf(paper: number): number;
+  /** The neighbour of a reached paper that is one step nearer to a root; the smallest number where there are several. */
+  via(paper: number): number;
 }
 
 /**
@@ -40,15 +43,27 @@ export function traverse(
   direction: LineageDirection,
   options: TraversalOptions = {},
 ): Traversal {
-  const rows = walkRows(graph, toNeighbours(direction), options.within ?? 'lineage');
+  const { within = 'lineage', maxDepth = graph.paperCount } = options;
+  const forward = walkRows(graph, toNeighbours(direction), within);
+  const backward = walkRows(graph, opposite(toNeighbours(direction)), within);
+  const first = checkedRoots(graph, roots);
+  // Lineage leads only to larger numbers or only to smaller ones.
+  const low = forward.part === 'larger' ? (first[0] ?? 0) : 0;
+  const high = forward.part === 'smaller' ? (first.at(-1) ?? 0) : graph.paperCount;
   const scratch = borrowScratch(graph.paperCount);
-  try {
-    const { maxDepth = graph.paperCount, oldest = 0 } = options;
-    const levelEnds = walkLevels(rows, checkedRoots(graph, roots), { maxDepth, oldest }, scratch);
-    return collect(scratch, levelEnds);
-  } finally {
-    returnScratch(scratch);
-  }
+  const ends = new Walk(forward, backward, scratch.queue, low, high).levels(first, maxDepth);
+  const levels = { offsets: new Uint32Array([0, ...ends]), targets: scratch.queue.slice(0, ends.at(-1)) };
+  returnScratch(scratch);
+  const depthOf = (paper: number): number => ends.findIndex((_, depth) => rowHolds(levels, depth, paper));
+  return {
+    papers: levels.targets.subarray(first.length),
+    countsByDepth: ends.map((end, depth) => end - levels.offsets[depth]!),
+    depthOf,
+    via: (paper) => {
+      const depth = depthOf(paper) - 1;
+      return firstCommon(levels.targets.subarray(levels.offsets[depth], ends[depth]), rowOf(backward, paper))!;
+    },
+  };
 }
 
 /** Distinct roots, ascending. */
@@ -62,76 +77,107 @@ export function checkedRoots(graph: CitationGraph, roots: ArrayLike<number>): Ui
   return Uint32Array.from(new Set(Array.from(roots))).sort();
 }
 
-/**
- * Fills the scratch queue level by level, each level ascending, so that the first finder of a paper is the smallest. The
- * answer says where each level ends in the queue, that of the roots first.
- */
-function walkLevels(
-  rows: WalkRows,
-  roots: Uint32Array,
-  { maxDepth, oldest }: Required<Omit<TraversalOptions, 'within'>>,
-  scratch: Scratch,
-): number[] {
-  const { rowCount: count, targets } = rows;
-  const { seen, via, queue } = scratch;
-  let tail = 0;
-  for (const root of roots) {
-    seen[root] = inFormerLevel;
-    queue[tail++] = root;
+/** What it costs to look for a visited neighbour of one paper, in citations followed forward. */
+const backwardCost = 8;
+/** What it costs to begin a row, in the same unit. */
+const rowCost = 4;
+
+/** One walk among the papers numbered from `low` to `high` - 1. */
+class Walk {
+  readonly #forward: WalkRows;
+  readonly #backward: WalkRows;
+  readonly #queue: Uint32Array;
+  readonly #low: number;
+  readonly #high: number;
+  /** A bit for each paper of the finished levels. */
+  readonly #visited: Int32Array;
+  /** A bit for each paper that a step has led to. */
+  readonly #met: Int32Array;
+
+  constructor(forward: WalkRows, backward: WalkRows, queue: Uint32Array, low: number, high: number) {
+    this.#forward = forward;
+    this.#backward = backward;
+    this.#queue = queue;
+    this.#low = low;
+    this.#high = high;
+    this.#visited = new Int32Array((forward.rowCount >>> 5) + 1);
+    this.#met = new Int32Array(this.#visited.length);
   }
-  const levelEnds = [tail];
-  let levelStart = 0;
-  for (let depth = 1; depth <= maxDepth && levelStart < tail; depth++) {
-    const levelEnd = tail;
-    for (let i = levelStart; i < levelEnd; i++) {
-      const u = queue[i]!;
-      const end = rowEnd(rows, u);
-      for (let e = rowStart(rows, u); e < end; e++) {
-        const v = targets[e]!;
-        if (seen[v] === 0 && v >= oldest) {
-          seen[v] = inNewLevel;
-          via[v] = u;
-          queue[tail++] = v;
-        }
-      }
+
+  /** Fills the queue with the roots and the levels, each ascending. Returns where each ends. */
+  levels(roots: Uint32Array, maxDepth: number): number[] {
+    this.#queue.set(roots);
+    for (const root of roots) this.#visited[root >>> 5]! |= 1 << root;
+    const ends = [roots.length];
+    while (ends.length <= maxDepth) {
+      const end = ends.at(-1)!;
+      const level = this.#queue.subarray(ends.at(-2) ?? 0, end);
+      const isLarge = this.#costsMore(level, backwardCost * (this.#high - this.#low - end));
+      const next = isLarge ? this.#stepBackward(end) : this.#stepForward(level, end);
+      if (next === end) break;
+      ends.push(next);
     }
-    if (tail > levelEnd) levelEnds.push(tail);
-    sortLevel(queue, levelEnd, tail, seen, count);
-    levelStart = levelEnd;
+    return ends;
   }
-  for (let i = 0; i < tail; i++) seen[queue[i]!] = 0;
-  return levelEnds;
-}
 
-const inFormerLevel = 1;
-const inNewLevel = 2;
+  #costsMore(level: Uint32Array, bound: number): boolean {
+    const { offsets } = this.#forward;
+    let cost = rowCost * level.length;
+    for (let i = 0; i < level.length && cost <= bound; i++) cost += offsets[level[i]! + 1]! - offsets[level[i]!]!;
+    return cost > bound;
+  }
 
-/** A large level is read off the marks in order, which is cheaper than sorting it. Its marks become those of a former one. */
-function sortLevel(queue: Uint32Array, start: number, end: number, seen: Uint8Array, count: number): void {
-  if ((end - start) * 16 < count) {
-    if (end - start > 1) queue.subarray(start, end).sort();
-    for (let i = start; i < end; i++) seen[queue[i]!] = inFormerLevel;
-    return;
+  #stepForward(level: Uint32Array, tail: number): number {
+    const rows = this.#forward;
+    const { targets } = rows;
+    const met = this.#met;
+    let least = this.#high;
+    let most = 0;
+    for (let i = 0; i < level.length; i++) {
+      const start = rowStart(rows, level[i]!);
+      const end = rowEnd(rows, level[i]!);
+      if (start === end) continue;
+      for (let e = start; e < end; e++) {
+        const paper = targets[e]!;
+        met[paper >>> 5]! |= 1 << paper;
+      }
+      if (targets[start]! < least) least = targets[start]!;
+      if (targets[end - 1]! > most) most = targets[end - 1]!;
+    }
+    return this.#enqueueMet(least, most, tail);
   }
-  let write = start;
-  for (let v = 0; v < count; v++) {
-    if (seen[v] !== inNewLevel) continue;
-    seen[v] = inFormerLevel;
-    queue[write++] = v;
-  }
-}
 
-function collect({ queue, via }: Scratch, levelEnds: readonly number[]): Traversal {
-  const rootCount = levelEnds[0]!;
-  const size = levelEnds.at(-1)! - rootCount;
-  const papers = queue.slice(rootCount, rootCount + size);
-  const depths = new Uint32Array(size);
-  const countsByDepth = [rootCount];
-  for (let depth = 1; depth < levelEnds.length; depth++) {
-    depths.fill(depth, levelEnds[depth - 1]! - rootCount, levelEnds[depth]! - rootCount);
-    countsByDepth.push(levelEnds[depth]! - levelEnds[depth - 1]!);
+  #stepBackward(tail: number): number {
+    const rows = this.#backward;
+    const { targets } = rows;
+    const visited = this.#visited;
+    const high = this.#high;
+    for (let word = this.#low >>> 5; word << 5 < high; word++) {
+      let found = 0;
+      for (let left = ~visited[word]!; left !== 0; left &= left - 1) {
+        const paper = (word << 5) + lowestBit(left);
+        if (paper >= high) break;
+        const end = rowEnd(rows, paper);
+        let e = rowStart(rows, paper);
+        while (e < end && (visited[targets[e]! >>> 5]! & (1 << targets[e]!)) === 0) e++;
+        if (e < end) found |= 1 << paper;
+      }
+      this.#met[word] = found;
+    }
+    return this.#enqueueMet(this.#low, high, tail);
   }
-  const finders = new Uint32Array(size);
-  for (let i = 0; i < size; i++) finders[i] = via[papers[i]!]!;
-  return { papers, depths, via: finders, countsByDepth };
+
+  /** Appends the papers from `least` to `most` that were met for the first time. Returns the new end of the queue. */
+  #enqueueMet(least: number, most: number, tail: number): number {
+    const queue = this.#queue;
+    const visited = this.#visited;
+    const met = this.#met;
+    let end = tail;
+    for (let word = least >>> 5; word <= most >>> 5; word++) {
+      let fresh = met[word]! & ~visited[word]!;
+      visited[word]! |= fresh;
+      for (; fresh !== 0; fresh &= fresh - 1) queue[end++] = (word << 5) + lowestBit(fresh);
+    }
+    return end;
+  }
 }

@@ -38,6 +38,9 @@ export function compilePattern(text: string): Pattern {
 
 /** Every way in which the whole sentence fits the pattern, longer names first. */
 export function matchPattern(pattern: Pattern, sentence: Sentence): readonly Match[] {
+  const mayFit = (element: Element) =>
+    'slot' in element || element.optional || element.groups.some((group) => sentence.has(group));
+  if (!pattern.every(mayFit)) return [];
   const known = new Map<number, readonly Match[]>();
   const { length } = sentence.words;
 

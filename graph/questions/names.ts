@@ -19,8 +19,11 @@ export type Lookup = (text: string) => Promise<readonly Meaning[]>;
 export interface Names {
   /** Names that people gave to papers, topics, sections and systems: quick, exact ones only. */
   named(text: string): Promise<readonly Meaning[]>;
-  /** Everything that the text may mean, also by title, author, identifier and in spite of typing errors; best first. */
-  meanings(text: string): Promise<readonly Meaning[]>;
+  /**
+   * Everything that the text may mean, also by title, author, identifier and in spite of typing errors; best first.
+   * @param wanted `exact`: the others may be left out, which saves looking for them
+   */
+  meanings(text: string, wanted?: 'exact'): Promise<readonly Meaning[]>;
   /** An author's name as the graph has it; undefined when nobody is called so. */
   author(text: string): Promise<string | undefined>;
   /** Ids of the reading lists that the text names; of all for an empty text. */

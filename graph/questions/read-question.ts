@@ -24,12 +24,11 @@ export function readQuestion(text: string, { thisYear }: ReadOptions): readonly 
     takeQualifiers(words, thisYear, { by: true }),
     { words, qualifiers: {} },
   ];
-  const seen = new Set<string>();
-  const readings = divided.flatMap((each) => readingsOf(withoutWrapping(each.words), each.qualifiers));
-  return readings.filter((reading) => {
-    const key = JSON.stringify(reading);
-    return !seen.has(key) && seen.add(key);
-  });
+  return distinct(distinct(divided).flatMap((each) => readingsOf(withoutWrapping(each.words), each.qualifiers)));
+}
+
+function distinct<T>(all: readonly T[]): T[] {
+  return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
 }
 
 export function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {

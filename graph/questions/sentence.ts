@@ -80,25 +80,38 @@ export function wordAt(words: readonly Word[], place: number): number | null {
 /** Says which phrases of the vocabulary stand where; each is looked up once. */
 export class Sentence {
   readonly words: readonly Word[];
-  readonly #ends = new Map<string, readonly number[]>();
+  /** By first word: the texts of one, two and more words from there. */
+  readonly #phrases: readonly (readonly string[])[];
+  readonly #ends = new Map<Group, readonly (readonly number[])[]>();
 
   constructor(words: readonly Word[]) {
     this.words = words;
+    this.#phrases = words.map((_, start) =>
+      words.slice(start, start + longestPhrase).map((_, more) => foldedText(words.slice(start, start + more + 1))),
+    );
   }
 
   /** Where phrases of the group that begin at `start` end, longest first. */
   endsOf(group: Group, start: number): readonly number[] {
-    const key = `${group} ${start}`;
-    const known = this.#ends.get(key);
+    return this.#endsByStart(group)[start] ?? [];
+  }
+
+  /** Whether a phrase of the group stands anywhere. */
+  has(group: Group): boolean {
+    return this.#endsByStart(group).some(({ length }) => length > 0);
+  }
+
+  #endsByStart(group: Group): readonly (readonly number[])[] {
+    const known = this.#ends.get(group);
     if (known !== undefined) return known;
-    const ends: number[] = [];
-    let phrase = '';
-    for (let end = start + 1; end <= Math.min(start + longestPhrase, this.words.length); end++) {
-      phrase = phrase === '' ? this.words[end - 1]!.folded : `${phrase} ${this.words[end - 1]!.folded}`;
-      if (groups.get(group)!(phrase)) ends.unshift(end);
-    }
-    this.#ends.set(key, ends);
-    return ends;
+    const isPhrase = groups.get(group)!;
+    const byStart = this.#phrases.map((phrases, start) => {
+      const ends: number[] = [];
+      for (let count = phrases.length; count > 0; count--) if (isPhrase(phrases[count - 1]!)) ends.push(start + count);
+      return ends;
+    });
+    this.#ends.set(group, byStart);
+    return byStart;
   }
 }
 

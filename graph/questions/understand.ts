@@ -35,8 +35,12 @@ export async function understand(text: string, names: Names, options: ReadOption
     return isAllGrammar(name) ? meanings.filter(({ subject }) => subject.kind !== 'section') : meanings;
   });
   const thorough = remembered((name) => (isAllGrammar(name) ? quick(name) : names.meanings(name)));
-  const exactly: Lookup = async (name) => (await thorough(name)).filter(({ isExact }) => isExact);
+  const exactly = remembered(async (name) =>
+    (await (isAllGrammar(name) ? quick(name) : names.meanings(name, 'exact'))).filter(({ isExact }) => isExact),
+  );
   const nearly: Lookup = async (name) => (reversing.test(fold(name)) ? exactly(name) : thorough(name));
+  const asTyped: Lookup = async (name) =>
+    (await nearly(name)).filter(({ isExact, isFromWords }) => isExact || isFromWords);
   const readings = readQuestion(text, options);
   // A title may look like a question. "Paxos vs Raft" is the name of a paper too, and the comparison is meant.
   const titles = (await exactly(text.trim())).map(
@@ -53,6 +57,8 @@ export async function understand(text: string, names: Names, options: ReadOption
   const corrected = correctSpelling(text);
   const others = corrected === null ? [] : readQuestion(corrected, options).slice(0, mostLookups);
   const near =
+    // A phrase that titles have is no typing error: "particle swarm" does not mean "articles" on Swarm.
+    (await first(others.length === 0 ? [] : some, asTyped, names)) ??
     (await first(others, exactly, names)) ??
     (await first(some, nearly, names)) ??
     (await first(others, nearly, names)) ??

@@ -3,9 +3,9 @@
  * snapshot and the questions. Says how much memory that takes and how much is left.
  */
 import { freemem, totalmem } from 'node:os';
+import { encodeSnapshot, openSnapshot } from '../../graph/engine/snapshot-bytes.ts';
 import { buildFromTopology } from '../../graph/lineage/build-graph.ts';
 import { TopologyCollector } from '../../graph/lineage/collect-topology.ts';
-import { encodeSnapshot, openSnapshot } from '../../graph/lineage/snapshot.ts';
 import { stronglyConnected } from '../../graph/lineage/strongly-connected.ts';
 import { traverse } from '../../graph/lineage/traversal.ts';
 import { walkRows } from '../../graph/lineage/walk-rows.ts';
@@ -38,15 +38,15 @@ const collected = step('collect the stream', () => {
   for (let u = 0; u < papers; u++) {
     const publishedOn = new Date(made.times[u]! * 86_400_000).toISOString().slice(0, 10);
     const references = Array.from(targets.subarray(offsets[u]!, offsets[u + 1]!));
-    collector.add({ handle: u, id: made.ids[u]!, year: made.years[u]!, publishedOn, stub: false, references });
+    collector.add({ handle: u, id: made.ids.at(u), year: made.years[u]!, publishedOn, stub: false, references });
   }
   return collector.finish();
 });
 const built = step('build the graph', () => buildFromTopology(collected));
 const { graph } = built;
-const bytes = step('write the snapshot', () => encodeSnapshot(built, 'benchmark'));
+const bytes = step('write the snapshot', () => Buffer.concat(encodeSnapshot(graph, 1)));
 step('open the snapshot', () => {
-  if (!openSnapshot(bytes.buffer).ok) throw new Error('the snapshot just written does not open');
+  if (!openSnapshot(bytes.buffer, 1).ok) throw new Error('the snapshot just written does not open');
 });
 const hubs = mostCited(graph, 10);
 const reached = step('10 whole closures', () =>

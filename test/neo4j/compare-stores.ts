@@ -61,10 +61,10 @@ async function writeGraph(papers: number, folder: string): Promise<string[]> {
   const cite = (_: string, at: number) =>
     [...distinctReferences(graph, at)].map((cited) => `${idOf(at)},${idOf(cited)}\n`).join('');
   await pipeline(
-    Readable.from(['id,title,year,authors,venue\n', ...graph.ids.map(describe)]),
+    Readable.from(['id,title,year,authors,venue\n', ...Array.from(graph.ids, describe)]),
     createWriteStream(files[0]!),
   );
-  await pipeline(Readable.from(['citing,cited\n', ...graph.ids.map(cite)]), createWriteStream(files[1]!));
+  await pipeline(Readable.from(['citing,cited\n', ...Array.from(graph.ids, cite)]), createWriteStream(files[1]!));
   return files;
 }
 

@@ -42,7 +42,7 @@ export function draw(drawing: Drawing, options: BuildOptions = {}): BuiltGraph {
 
 /** The number of a paper by its id. */
 export function numberOf(graph: CitationGraph, id: string): number {
-  const number = graph.ids.indexOf(id);
+  const number = graph.ids.numberOf(id)!;
   if (number < 0) throw new Error(`the test's graph has no paper ${id}`);
   return number;
 }
@@ -57,7 +57,7 @@ function referencesOf(graph: CitationGraph, paper: number, within: 'lineage' | '
 export function citationTexts(graph: CitationGraph, within: 'lineage' | 'all'): string[] {
   const texts: string[] = [];
   for (let u = 0; u < graph.paperCount; u++) {
-    for (const v of referencesOf(graph, u, within)) texts.push(`${graph.ids[u]}>${graph.ids[v]}`);
+    for (const v of referencesOf(graph, u, within)) texts.push(`${graph.ids.at(u)}>${graph.ids.at(v)}`);
   }
   return texts.sort();
 }

@@ -47,19 +47,26 @@ export class GraphNames implements Names {
     return sorted(meanings.filter(({ subject }) => subject.papers.length > 0));
   }
 
-  async meanings(text: string): Promise<readonly Meaning[]> {
+  async meanings(text: string, wanted?: 'exact'): Promise<readonly Meaning[]> {
     const exact = [...(await this.named(text)), ...(await this.#byIdentifier(text))];
     if (exact.length > 0) return exact;
     const words = searchWords(text);
     if (words.length === 0 || words.length > mostWords) return [];
     const papers = await this.#papersWith(words);
-    const found = [...(await this.#byWords(text, papers)), ...(await this.#byAuthor(words, papers))];
-    if (found.some(({ isExact }) => isExact)) return sorted(found);
+    const fitting = papersMeant(text, papers);
+    const authors = await this.#byAuthor(words, papers);
+    const found = async () =>
+      sorted([
+        ...(await Promise.all(fitting.map(({ paper, weight, isExact }) => this.#paperMeaning(paper, weight, isExact)))),
+        ...authors,
+      ]);
+    if (authors.length > 0 || fitting.some(({ isExact }) => isExact)) return found();
+    if (wanted === 'exact') return [];
     const whole = this.#things.topicWithHalf(text);
     if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
     // Words that several titles have are a topic rather than one of these papers.
-    const topic = found.length === 0 ? [] : await this.#asTopic(text, papers);
-    if (topic.length > 0 || found.length > 0) return sorted(topic.length > 0 ? topic : found);
+    const topic = fitting.length === 0 ? [] : await this.#asTopic(text, papers);
+    if (fitting.length > 0) return topic.length > 0 ? topic : found();
     const misspelt = await this.#misspelt(words);
     return misspelt.length > 0 ? misspelt : this.#asTopic(text, papers);
   }
@@ -157,27 +164,6 @@ export class GraphNames implements Names {
     return ids.length === 0 ? [] : [...(await this.#store.papers(ids)).values()];
   }
 
-  async #byWords(text: string, papers: readonly CountedPaper[]): Promise<Meaning[]> {
-    const folded = fold(text);
-    const matches = papers.map((paper) => ({ paper, match: matchPaper(folded, paper) }));
-    const titled = matches.filter(({ match }) => match === 'title').map(({ paper }) => paper);
-    const full = titled.filter(({ status }) => status === 'full');
-    if (titled.length > 0) {
-      const weight = full.length > 0 ? nameWeights.title : nameWeights.stub;
-      const meant = full.length > 0 ? full : titled;
-      return Promise.all(meant.slice(0, mostMeanings).map((paper) => this.#paperMeaning(paper, weight)));
-    }
-    const cited = matches.filter(({ match }) => match === 'authors-and-year').map(({ paper }) => paper);
-    const some = cited.length > 0 ? cited : matches.filter(({ match }) => match !== null).map(({ paper }) => paper);
-    const most = Math.max(...some.map(({ counts }) => counts.citations));
-    return Promise.all(
-      some.slice(0, mostMeanings).map((paper) => {
-        const weight = nameWeights.someWords + (isLikely(paper.counts.citations, most) ? 0.5 : 0);
-        return this.#paperMeaning(paper, weight, cited.length > 0);
-      }),
-    );
-  }
-
   async #byAuthor(words: readonly string[], papers: readonly CountedPaper[]): Promise<Meaning[]> {
     if (!papers.some(({ authors }) => authors.some(({ name }) => isCalled(name, words)))) return [];
     const authors = await this.#authors.called(words.join(' '));
@@ -235,6 +221,26 @@ export class GraphNames implements Names {
     this.#words.set(word, isWord);
     return isWord;
   }
+}
+
+/** Chooses the papers that a text may mean: by title, else by authors and year, else by some words of the title. */
+function papersMeant(text: string, papers: readonly CountedPaper[]) {
+  const folded = fold(text);
+  const matches = papers.map((paper) => matchPaper(folded, paper));
+  const titled = papers.filter((_, at) => matches[at] === 'title');
+  const full = titled.filter(({ status }) => status === 'full');
+  if (titled.length > 0) {
+    const weight = full.length > 0 ? nameWeights.title : nameWeights.stub;
+    return (full.length > 0 ? full : titled).slice(0, mostMeanings).map((paper) => ({ paper, weight, isExact: true }));
+  }
+  const cited = papers.filter((_, at) => matches[at] === 'authors-and-year');
+  const some = cited.length > 0 ? cited : papers.filter((_, at) => matches[at] !== null);
+  const most = Math.max(...some.map(({ counts }) => counts.citations));
+  return some.slice(0, mostMeanings).map((paper) => ({
+    paper,
+    weight: nameWeights.someWords + (isLikely(paper.counts.citations, most) ? 0.5 : 0),
+    isExact: cited.length > 0,
+  }));
 }
 
 /** Typing errors of each word; null when the name is another one. */

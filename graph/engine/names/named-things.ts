@@ -116,11 +116,10 @@ export class NamedThings {
     }
     return [...found]
       .sort(
-        ([a, one], [b, other]) =>
-          other.weight - one.weight || citationCount(b) - citationCount(a) || (ids[a]! < ids[b]! ? -1 : 1),
+        ([a, one], [b, other]) => other.weight - one.weight || citationCount(b) - citationCount(a) || ids.compare(a, b),
       )
       .slice(0, mostOfName)
-      .map(([paper, named]) => ({ kind: 'paper', ...named, papers: [ids[paper]!] }));
+      .map(([paper, named]) => ({ kind: 'paper', ...named, papers: [ids.at(paper)] }));
   }
 
   #topicCalled(text: string): NamedThing[] {
@@ -128,7 +127,7 @@ export class NamedThings {
     if (topic === undefined) return [];
     const { name, total, papers, isMainOf } = topic;
     const weight = papers.some(isMainOf) ? nameWeights.topic : nameWeights.keyword;
-    return [{ kind: 'topic', name, total, weight, papers: papers.map((paper) => this.#papers.ids[paper]!) }];
+    return [{ kind: 'topic', name, total, weight, papers: papers.map((paper) => this.#papers.ids.at(paper)) }];
   }
 
   /** The one topic whose name is the text, "and", and something else. */

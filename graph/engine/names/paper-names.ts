@@ -2,6 +2,7 @@
 import type { PapersWithTopics } from '../../lineage/carried-topic.ts';
 import { growingUint32 } from '../../lineage/growing-arrays.ts';
 import { NameCollector, type NameIndex } from '../../lineage/name-index.ts';
+import { stringList } from '../../lineage/string-table.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 
@@ -56,5 +57,5 @@ export async function readNamedPapers(store: GraphStore): Promise<NamedPapers> {
     }
   }
   const counts = citations.toArray();
-  return { ...collector.finish(ids.length), notes, ids, citationCount: (paper) => counts[paper]! };
+  return { ...collector.finish(ids.length), notes, ids: stringList(ids), citationCount: (paper) => counts[paper]! };
 }

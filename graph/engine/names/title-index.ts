@@ -1,5 +1,5 @@
 /** What the words of all titles tell, where they are held: it spares most questions to the store's full text. */
-import { distinctWords, papersWithWords } from '../../lineage/title-words.ts';
+import { distinctWords, knownWords, papersWithWords } from '../../lineage/title-words.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../loaded-graph.ts';
@@ -10,6 +10,8 @@ export interface TitleIndex {
   readonly papersOfWords: (text: string) => Promise<readonly string[]>;
   /** Papers whose titles have all words of the text; none when there are more than `most`. */
   readonly papersTitled: (text: string, most: number) => Promise<readonly string[]>;
+  /** Whether it is certain that no paper has this title. */
+  readonly lacksTitle: (title: string) => Promise<boolean>;
   /** Whether some title has the word. */
   readonly hasWord: (word: string) => Promise<boolean>;
 }
@@ -17,6 +19,7 @@ export interface TitleIndex {
 export const noIndex: TitleIndex = {
   papersOfWords: async () => [],
   papersTitled: async () => [],
+  lacksTitle: async () => false,
   hasWord: async () => false,
 };
 
@@ -37,14 +40,14 @@ export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
     papersOfWords: (text) => onWhole((loaded) => wordsAsTopic(loaded, text)),
     papersTitled: (text, most) =>
       onWhole(async ({ graph, facts }) => {
-        const { titles, contents } = await facts([]);
-        const papers = papersWithWords(titles, contents, text);
-        return papers.length > most ? [] : Array.from(papers, (paper) => graph.ids[paper]!);
+        const papers = papersWithWords((await facts([])).contents, text);
+        return papers.length > most ? [] : Array.from(papers, (paper) => graph.ids.at(paper));
       }),
-    hasWord: (word) =>
-      onWhole(async ({ facts }) => {
-        const { numberOf } = (await facts([])).titles;
-        return distinctWords(word).some((stem) => numberOf.has(stem));
-      }),
+    lacksTitle: (title) =>
+      onWhole(
+        async ({ facts }) =>
+          distinctWords(title).length > 0 && papersWithWords((await facts([])).contents, title).length === 0,
+      ),
+    hasWord: (word) => onWhole(async ({ facts }) => knownWords((await facts([])).titles, word).length > 0),
   };
 }

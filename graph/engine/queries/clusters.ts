@@ -1,7 +1,9 @@
 /** Which subjects the graph falls into, in two levels, with names that people of the field use. */
+
 import type { Cluster, ClustersAnswer, ClustersQuery } from '../../answers/clusters.ts';
 import { paperFlags } from '../../lineage/citation-graph.ts';
 import { clusterLabels } from '../../lineage/cluster-labels.ts';
+import { identity } from '../../lineage/compressed-rows.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { completenessOf } from '../completeness.ts';
 import { dividedGraph, mostCitedOf, mostDivided } from '../divided-graph.ts';
@@ -77,7 +79,7 @@ export async function clustersOf(
 /** Chooses which papers of a subject to list: all of them, or in a large graph the most cited and those on reading lists. */
 async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(papers: number[]) => number[]> {
   if (loaded.graph.paperCount <= mostDivided) return (papers) => papers;
-  const drawn = mostCitedOf(loaded.graph, [...loaded.graph.ids.keys()], mostDrawn);
+  const drawn = mostCitedOf(loaded.graph, [...identity(loaded.graph.paperCount)], mostDrawn);
   const kept = new Set([...drawn, ...(await listedPapers(store, loaded))]);
   return (papers) => {
     const cited = new Set(mostCitedOf(loaded.graph, papers, mostMembers));
@@ -95,8 +97,8 @@ async function titlesOf(
   const atOnce = 2000;
   for (let start = 0; start < papers.length; start += atOnce) {
     const part = papers.slice(start, start + atOnce);
-    const stored = await store.papers(part.map((paper) => graph.ids[paper]!));
-    for (const paper of part) titles[paper] = stored.get(graph.ids[paper]!)?.title ?? null;
+    const stored = await store.papers(part.map((paper) => graph.ids.at(paper)));
+    for (const paper of part) titles[paper] = stored.get(graph.ids.at(paper))?.title ?? null;
   }
   return titles;
 }

@@ -3,12 +3,13 @@
  * citations among them, each with how much the newer paper builds on the older one.
  */
 import type { FieldAnswer, FieldQuery } from '../../answers/lineage.ts';
-import { type CitationGraph, paperFlags } from '../../lineage/citation-graph.ts';
+import { type CitationGraph, paperFlags, recordedPapers, timesCited } from '../../lineage/citation-graph.ts';
+import { identity, inverse } from '../../lineage/compressed-rows.ts';
 import { Descent } from '../../lineage/descent.ts';
 import { citationsAmong, lineageAmong } from '../../lineage/lineage-dag.ts';
-import { topPapers } from '../../lineage/ranked-papers.ts';
+import { mostCitedThenOldest } from '../../lineage/ranked-papers.ts';
 import { transitiveReduction } from '../../lineage/transitive-reduction.ts';
-import { rowOf, rowStart } from '../../lineage/walk-rows.ts';
+import { rowStart } from '../../lineage/walk-rows.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { completenessOf } from '../completeness.ts';
 import { findPapers } from '../find-papers.ts';
@@ -25,12 +26,10 @@ const severalCitations = 2;
 export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: FieldQuery): Promise<FieldAnswer> {
   const { graph } = loaded;
   const listed = await listedPapers(store, loaded);
-  const scores = citationCounts(graph);
-  const asked = query.ids === undefined ? null : await numbersOf(store, loaded, query.ids);
-  const [firstChoice, others] = asked === null ? [[...listed], othersOf(graph, listed, scores)] : [asked, []];
-  const first = topPapers(graph, firstChoice, scores, query.limit);
-  const rest = topPapers(graph, others, scores, query.limit - first.length);
-  const numbers = [...first, ...rest].map(({ paper }) => paper);
+  const firstChoice = query.ids === undefined ? [...listed] : await numbersOf(store, loaded, query.ids);
+  const others = query.ids === undefined ? othersOf(graph, listed) : new Uint32Array();
+  const first = mostCitedThenOldest(graph, new Uint32Array(firstChoice), query.limit);
+  const numbers = [...first, ...mostCitedThenOldest(graph, others, query.limit - first.length)];
   const papers = await NumberedPapers.fetch(store, loaded, numbers);
   const shown = numbers.map((number) => ({ paper: papers.paper(number), listed: listed.has(number) }));
   const total = firstChoice.length + others.length;
@@ -44,48 +43,33 @@ export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: Fie
 }
 
 /** Papers that no list names: those with a record of their own; in a small collection also what several papers cite. */
-function othersOf(graph: CitationGraph, listed: ReadonlySet<number>, citations: Float64Array): Uint32Array {
-  const recorded = notListed(graph, listed, (paper) => (graph.flags[paper]! & paperFlags.stub) === 0);
+function othersOf(graph: CitationGraph, listed: ReadonlySet<number>): Uint32Array {
+  const flags = graph.flags.slice();
+  // Pass over the listed papers as if they were stubs.
+  for (const paper of listed) flags[paper] = paperFlags.stub;
+  const recorded = recordedPapers({ flags });
   if (listed.size + recorded.length >= fewPapers) return recorded;
-  const isRecorded = new Set(recorded);
-  return notListed(graph, listed, (paper) => isRecorded.has(paper) || citations[paper]! >= severalCitations);
+  const isWanted = (paper: number) => recorded.includes(paper) || timesCited(graph, paper) >= severalCitations;
+  return identity(graph.paperCount).filter((paper) => !listed.has(paper) && isWanted(paper));
 }
 
-function notListed(
-  { paperCount }: CitationGraph,
-  listed: ReadonlySet<number>,
-  isWanted: (paper: number) => boolean,
-): Uint32Array {
-  const papers = new Uint32Array(paperCount);
-  let count = 0;
-  for (let paper = 0; paper < paperCount; paper++) if (isWanted(paper) && !listed.has(paper)) papers[count++] = paper;
-  return papers.subarray(0, count);
-}
-
-async function numbersOf(store: GraphStore, { numberOf }: LoadedGraph, ids: readonly string[]): Promise<number[]> {
+async function numbersOf(store: GraphStore, { graph }: LoadedGraph, ids: readonly string[]): Promise<number[]> {
   const papers = await findPapers(store, ids);
-  return papers.flatMap(({ id }) => numberOf.get(id) ?? []);
+  return papers.flatMap(({ id }) => graph.ids.numberOf(id) ?? []);
 }
 
-export async function listedPapers(store: GraphStore, { numberOf }: LoadedGraph): Promise<Set<number>> {
+export async function listedPapers(store: GraphStore, { graph }: LoadedGraph): Promise<Set<number>> {
   const listed = new Set<number>();
   for (const { id } of await store.lists()) {
     await nextTurn();
     const ids = (await store.list(id))?.entries.flatMap(({ papers }) => papers) ?? [];
     // Entries may name papers by former ids.
     for (const paper of (await store.resolve(ids)).values()) {
-      const number = numberOf.get(paper);
+      const number = graph.ids.numberOf(paper);
       if (number !== undefined) listed.add(number);
     }
   }
   return listed;
-}
-
-function citationCounts({ paperCount, citationOffsets }: CitationGraph): Float64Array {
-  const counts = new Float64Array(paperCount);
-  for (let paper = 0; paper < paperCount; paper++)
-    counts[paper] = citationOffsets[paper + 1]! - citationOffsets[paper]!;
-  return counts;
 }
 
 /**
@@ -97,29 +81,22 @@ async function citationsOf(loaded: LoadedGraph, numbers: readonly number[]): Pro
   const facts = await loaded.facts(numbers);
   const dag = lineageAmong(graph, numbers);
   const isEssential = transitiveReduction(dag);
-  const implied = new Set<string>();
-  for (let citing = 0; citing < dag.paperCount; citing++) {
-    const start = rowStart(dag.references, citing);
-    rowOf(dag.references, citing).forEach((cited, i) => {
-      if (isEssential[start + i] === 0) implied.add(`${citing} ${cited}`);
-    });
-  }
   const { papers, references } = citationsAmong(graph, numbers, 'all');
-  const citations: FieldAnswer['citations'][number][] = [];
-  papers.forEach((number, citing) => {
-    const descent = new Descent(graph, facts, number);
-    for (let e = references.offsets[citing]!; e < references.offsets[citing + 1]!; e++) {
-      const cited = references.targets[e]!;
-      const essential = !implied.has(`${citing} ${cited}`);
-      const older = papers[cited]!;
-      const strength = older < number ? Math.round(100 * descent.from(older).total) / 100 : 0;
-      citations.push({ citing: graph.ids[number]!, cited: graph.ids[older]!, essential, strength });
-    }
+  const ids = Array.from(papers, (paper) => graph.ids.at(paper));
+  const byId = identity(papers.length).sort((a, b) => graph.ids.compare(papers[a]!, papers[b]!));
+  const rank = inverse(byId);
+  return [...byId].flatMap((citing) => {
+    const descent = new Descent(graph, facts, papers[citing]!);
+    const row = references.targets.subarray(references.offsets[citing]!, references.offsets[citing + 1]!);
+    // The citations that lineage follows begin the row, in the same order as in `dag`.
+    const first = rowStart(dag.references, citing);
+    return [...row.keys()]
+      .sort((a, b) => rank[row[a]!]! - rank[row[b]!]!)
+      .map((at) => ({
+        citing: ids[citing]!,
+        cited: ids[row[at]!]!,
+        essential: row[at]! > citing || isEssential[first + at] !== 0,
+        strength: row[at]! > citing ? 0 : Math.round(100 * descent.from(papers[row[at]!]!).total) / 100,
+      }));
   });
-  return citations.sort(byEnds);
-}
-
-function byEnds(a: { citing: string; cited: string }, b: { citing: string; cited: string }): number {
-  if (a.citing !== b.citing) return a.citing < b.citing ? -1 : 1;
-  return a.cited < b.cited ? -1 : 1;
 }

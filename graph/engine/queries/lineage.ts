@@ -29,13 +29,13 @@ export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: A
   const numbers = roots.map(({ id }) => numberOf(loaded, id));
   const { walk, shown } = walkAndChoose(loaded, numbers, asked, asked.limit);
   const parents = await parentsOf(loaded, numbers, shown.papers, query.direction);
-  const stored = await store.papers(shown.papers.map(({ paper }) => graph.ids[paper]!));
-  const papers = shown.papers.flatMap(({ paper, depth, via }): Lineage['papers'] => {
-    const found = stored.get(graph.ids[paper]!);
+  const stored = await store.papers(shown.papers.map(({ paper }) => graph.ids.at(paper)));
+  const papers = shown.papers.flatMap(({ paper, depth }): Lineage['papers'] => {
+    const found = stored.get(graph.ids.at(paper));
     if (found === undefined) return [];
     const parent = parents.get(paper);
-    const place = parent === undefined ? {} : { parent: graph.ids[parent]! };
-    return [{ paper: toPaper(found, found.counts), depth, via: graph.ids[via]!, ...place }];
+    const place = parent === undefined ? {} : { parent: graph.ids.at(parent) };
+    return [{ paper: toPaper(found, found.counts), depth, via: graph.ids.at(walk.via(paper)), ...place }];
   });
   const everyone = [...roots.map((root) => toPaper(root, root.counts)), ...papers.map(({ paper }) => paper)];
   const isCut = shown.papers.length < shown.total;
@@ -54,15 +54,15 @@ export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: A
 
 /** The walk of a question, and at most `limit` of its papers. */
 export function walkAndChoose(
-  { graph, citationCount, numberOf }: LoadedGraph,
+  { graph }: LoadedGraph,
   roots: readonly number[],
   query: AskedLineage,
   limit: number,
 ): { walk: Traversal; shown: ShownPapers } {
   const walk = traverse(graph, roots, query.direction, query.depth === 'all' ? {} : { maxDepth: query.depth });
-  const only = query.only === undefined ? undefined : new Set(query.only.map((id) => numberOf.get(id)));
+  const only = query.only === undefined ? undefined : new Set(query.only.map((id) => graph.ids.numberOf(id)));
   const isShown = only === undefined ? {} : { isShown: (paper: number) => only.has(paper) };
-  return { walk, shown: shownPapers(graph, walk, { limit, citationCount, ...isShown, ...yearOptions(query) }) };
+  return { walk, shown: shownPapers(graph, walk, { limit, ...isShown, ...yearOptions(query) }) };
 }
 
 /** The years of a question as `shownPapers` takes them. */

@@ -3,9 +3,8 @@
  * them when direction does not matter.
  */
 import type { PathsAnswer, PathsQuery } from '../../answers/paths.ts';
-import { lineageBetween } from '../../lineage/between.ts';
+import { Chains } from '../../lineage/between.ts';
 import { connectors } from '../../lineage/connectors.ts';
-import type { LineageDag } from '../../lineage/lineage-dag.ts';
 import { kShortestPaths, longestPath } from '../../lineage/ranked-paths.ts';
 import { shortestPaths } from '../../lineage/shortest-paths.ts';
 import { tellingPaths } from '../../lineage/telling-paths.ts';
@@ -23,7 +22,8 @@ import { stepInWords } from '../why-descent.ts';
 export async function pathsBetween(store: GraphStore, loaded: LoadedGraph, query: PathsQuery): Promise<PathsAnswer> {
   const from = numberOf(loaded, (await findPaper(store, query.from)).id);
   const to = numberOf(loaded, (await findPaper(store, query.to)).id);
-  if (from === to) throw new StemmaError('bad-input', `"from" and "to" are the same paper, ${loaded.graph.ids[from]}.`);
+  if (from === to)
+    throw new StemmaError('bad-input', `"from" and "to" are the same paper, ${loaded.graph.ids.at(from)}.`);
   const { graph } = loaded;
   // Numbers follow lineage: only the larger can lead to the smaller along references.
   const [newer, older] = from > to ? [from, to] : [to, from];
@@ -31,7 +31,7 @@ export async function pathsBetween(store: GraphStore, loaded: LoadedGraph, query
   const shortest = shortestPaths(graph, newer, older);
   const isWhole = loaded.scope === null;
   const facts = isWhole ? await loaded.facts([]) : null;
-  const between = lineageBetween(graph, newer, older);
+  const between = new Chains(graph, newer, older);
   const chains =
     facts === null ? kShortestPaths(between, query.limit) : tellingPaths(graph, facts, between, query.limit);
   const paths = chains.map(oriented);
@@ -92,7 +92,7 @@ function stepsOf(
  * On a scope, chains are known up to a length, and the shortest are given. The whole graph gives those that tell most, which may be
  * others wherever there is a choice.
  */
-function approximateIn({ scope }: LoadedGraph, between: LineageDag): string[] {
+function approximateIn({ scope }: LoadedGraph, between: Chains): string[] {
   if (scope === null) return [];
   const [shortest, another] = kShortestPaths(between, 2);
   const chosen = ['paths', 'through', 'steps'];

@@ -62,12 +62,12 @@ export async function planFor(
   const { graph } = loaded;
   const facts = await loaded.facts([]);
   const known = new Set(
-    (await papersIfThere(store, query.known ?? [])).flatMap(({ id }) => loaded.numberOf.get(id) ?? []),
+    (await papersIfThere(store, query.known ?? [])).flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? []),
   );
   const members = await subjectPapers(store, loaded, query.of);
   const goal = members.size === 1 ? [...members.keys()][0]! : null;
   const counts = systemsByPaper(systems);
-  const systemsOn = (paper: number): number => counts.get(graph.ids[paper]!) ?? 0;
+  const systemsOn = (paper: number): number => counts.get(graph.ids.at(paper)) ?? 0;
   const choose = (options: StudyOptions) =>
     goal === null ? ofTopic(graph, facts, members, options) : beforePaper(graph, facts, goal, options);
   const choice = chooseWith(choose, { ...sizeOf(facts, query.of, goal), known, systemsOn }, query.more ?? 0);

@@ -1,9 +1,10 @@
 /** What to read before a paper, or before a topic (toward older), and why each. */
 import type { PrerequisitesAnswer, PrerequisitesQuery, Reasons } from '../../answers/reading.ts';
 import type { CitationGraph } from '../../lineage/citation-graph.ts';
+import { rowHolds } from '../../lineage/compressed-rows.ts';
 import { explain, type Why } from '../../lineage/prerequisites-why.ts';
 import { beforePaper, beforeTopic } from '../../lineage/study-choice.ts';
-import { rowOf, walkRows } from '../../lineage/walk-rows.ts';
+import { walkRows } from '../../lineage/walk-rows.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { completenessOf } from '../completeness.ts';
 import { type LoadedGraph, scopeIfAny } from '../loaded-graph.ts';
@@ -57,7 +58,9 @@ export async function prerequisitesOf(
 
 function supportAmong(graph: CitationGraph, papers: readonly number[]): Map<number, number> {
   const rows = walkRows(graph, 'citations', 'lineage');
-  return new Map(papers.map((paper) => [paper, rowOf(rows, paper).filter((citing) => papers.includes(citing)).length]));
+  return new Map(
+    papers.map((paper) => [paper, papers.filter((citing) => citing > paper && rowHolds(rows, paper, citing)).length]),
+  );
 }
 
 function papersOf({ path, citedByReferences, coCitation }: Why): number[] {

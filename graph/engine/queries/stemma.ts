@@ -65,10 +65,10 @@ export async function stemmaOf(
   };
 }
 
-async function numbersOf(store: GraphStore, { numberOf }: LoadedGraph, ids: readonly string[]): Promise<Set<number>> {
+async function numbersOf(store: GraphStore, { graph }: LoadedGraph, ids: readonly string[]): Promise<Set<number>> {
   if (ids.length === 0) return new Set();
   const resolved = [...(await store.resolve(ids)).values()];
-  return new Set(resolved.flatMap((id) => numberOf.get(id) ?? []));
+  return new Set(resolved.flatMap((id) => graph.ids.numberOf(id) ?? []));
 }
 
 /** Says of each branch why it is there. */
@@ -99,7 +99,7 @@ class BranchReasons {
     if (parent === null || score === null) return null;
     const { graph } = this.#loaded;
     const [newer, older] = this.#direction === 'descendants' ? [paper, parent] : [parent, paper];
-    const stated = this.#stated.get(`${graph.ids[newer]} ${graph.ids[older]}`);
+    const stated = this.#stated.get(`${graph.ids.at(newer)} ${graph.ids.at(older)}`);
     return stated ?? measuredReason(graph, this.#facts, [newer, older], score);
   }
 }

@@ -8,6 +8,7 @@ import type { Citation, NeighbourDirection } from '../../model/citation.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import { type ListSummary, summarizeList } from '../../model/reading-list.ts';
 import type { System } from '../../model/system.ts';
+import { compareCodePoints } from '../code-points.ts';
 import type {
   ApplyResult,
   CountedPaper,
@@ -26,7 +27,7 @@ import type {
 import { applyChanges, setOrigin, takeTurn } from './apply.ts';
 import { Neo4jConnection, type Neo4jOptions } from './connection.ts';
 import { isMissingIndex } from './errors.ts';
-import { compareCodePoints, cutExpansion, distinct, stepsToCitations } from './expansion.ts';
+import { cutExpansion, distinct, stepsToCitations } from './expansion.ts';
 import { decodeCitation, decodePaper, number, type Properties, text, toCitation } from './properties.ts';
 import { cypher } from './questions.ts';
 import { changedSince, recentChanges } from './recent-changes.ts';

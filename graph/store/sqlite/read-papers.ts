@@ -3,35 +3,29 @@ import type { Citation, Influence, NeighbourDirection } from '../../model/citati
 import type { StoredPaper } from '../../model/paper.ts';
 import { type Connection, isStorable } from '../../sqlite/connection.ts';
 import { idList, parsedBody } from '../../sqlite/documents.ts';
+import { compareCodePoints } from '../code-points.ts';
 import type { CountedPaper, Expansion, Page, PaperOutline, StoreStats } from '../graph-store.ts';
 
-/** `asked(id, n)`: the papers behind the ids and aliases of the JSON list ?1. */
-const asked = `WITH list AS (SELECT value FROM json_each(?1)), asked (id, n) AS (
-  SELECT p.id, p.n FROM list CROSS JOIN papers AS p ON p.id = list.value
-  UNION ALL
-  SELECT a.alias, a.paper FROM list CROSS JOIN aliases AS a ON a.alias = list.value)`;
+/** `p`: the paper behind each id or alias of the JSON list ?1. */
+const asked = `json_each(?1) AS list CROSS JOIN papers AS p
+  ON p.n = coalesce((SELECT n FROM papers WHERE id = list.value), (SELECT paper FROM aliases WHERE alias = list.value))`;
 
 export function readPapers(connection: Connection, ids: readonly string[]): Map<string, CountedPaper> {
-  const rows = connection.all<[string, string, number, number]>(
-    `${asked} SELECT asked.id, b.body, p.reference_count, p.citation_count FROM asked
-       CROSS JOIN papers AS p ON p.n = asked.n CROSS JOIN paper_bodies AS b ON b.n = asked.n`,
-    [idList(ids)],
+  const keys = [...new Set(ids)].filter(isStorable);
+  const rows = connection.all<[number, string, number, number]>(
+    `SELECT list.key, b.body, p.reference_count, p.citation_count FROM ${asked} CROSS JOIN paper_bodies AS b ON b.n = p.n`,
+    [JSON.stringify(keys)],
   );
-  return new Map(
-    rows.flatMap(([id, body, references, citations]) => {
-      const paper = parsedBody<StoredPaper>(connection, body);
-      return paper === undefined ? [] : [[id, { ...paper, counts: { references, citations } }]];
-    }),
-  );
+  const papers = new Map<string, CountedPaper>();
+  for (const [place, body, references, citations] of rows) {
+    const paper = parsedBody<StoredPaper>(connection, body);
+    if (paper !== undefined) papers.set(keys[place]!, Object.assign(paper, { counts: { references, citations } }));
+  }
+  return papers;
 }
 
 export function resolvePapers(connection: Connection, ids: readonly string[]): Map<string, string> {
-  return new Map(
-    connection.all<[string, string]>(
-      `${asked} SELECT asked.id, p.id FROM asked CROSS JOIN papers AS p ON p.n = asked.n`,
-      [idList(ids)],
-    ),
-  );
+  return new Map(connection.all<[string, string]>(`SELECT list.value, p.id FROM ${asked}`, [idList(ids)]));
 }
 
 export function readAliasesOf(connection: Connection, paper: string): string[] {
@@ -83,18 +77,23 @@ export function readNotableNeighbours(
   return toCitations(connection, rows);
 }
 
-/** `chosen(n, id)`: the papers with the ids of the JSON list ?1. */
+/** `chosen(n, id, place)`: the papers with the ids of the JSON list ?1. */
 const chosen = `WITH chosen AS MATERIALIZED (
-  SELECT p.n, p.id FROM json_each(?1) AS list CROSS JOIN papers AS p ON p.id = list.value)`;
+  SELECT p.n, p.id, list.key AS place FROM json_each(?1) AS list CROSS JOIN papers AS p ON p.id = list.value)`;
 
+/** Reads places in the list instead of ids, because 300 papers may have thousands of citations among them. */
 export function readCitationsAmong(connection: Connection, ids: readonly string[]): Citation[] {
-  const rows = connection.all<CitationRow>(
-    `${chosen} SELECT a.id, b.id, s.names, i.body FROM chosen AS a CROSS JOIN citations AS c ON c.citing = a.n
-       CROSS JOIN chosen AS b ON b.n = c.cited CROSS JOIN source_sets AS s ON s.n = c.source_set ${withInfluence}
-     ORDER BY a.id, b.id`,
-    [idList(ids)],
+  const keys = [...new Set(ids)].filter(isStorable).sort(compareCodePoints);
+  const rows = connection.all<[number, number, string, string | null]>(
+    `${chosen} SELECT a.place, b.place, s.names, i.body FROM chosen AS a CROSS JOIN citations AS c ON c.citing = a.n
+       CROSS JOIN chosen AS b ON b.n = c.cited CROSS JOIN source_sets AS s ON s.n = c.source_set ${withInfluence}`,
+    [JSON.stringify(keys)],
   );
-  return toCitations(connection, rows);
+  rows.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  return toCitations(
+    connection,
+    rows.map((row) => [keys[row[0]]!, keys[row[1]]!, row[2], row[3]]),
+  );
 }
 
 export function expandFrom(
@@ -150,8 +149,8 @@ export function toCitations(connection: Connection, rows: readonly CitationRow[]
   return rows.map(([citing, cited, names, influence]) => {
     let sources = parsed.get(names);
     if (sources === undefined) parsed.set(names, (sources = parsedBody(connection, names) ?? []));
-    const known = influence === null ? undefined : parsedBody<Influence>(connection, influence);
-    return { citing, cited, sources, ...known };
+    const citation = { citing, cited, sources };
+    return influence === null ? citation : Object.assign(citation, parsedBody<Influence>(connection, influence));
   });
 }
 

@@ -2,6 +2,7 @@
 import { searchWords } from '../../model/folding.ts';
 import type { Connection } from '../../sqlite/connection.ts';
 import { idList } from '../../sqlite/documents.ts';
+import { readVersion } from './apply.ts';
 
 /** Lists the words of the full-text index. */
 export const openWords = `CREATE VIRTUAL TABLE temp.words_there USING fts5vocab ('main', 'paper_words', 'instance')`;
@@ -14,13 +15,28 @@ export function findCandidates(
   // Folded once more: whatever comes in, what goes into the query has no character that its syntax knows.
   const folded = [...new Set(words.flatMap((word) => searchWords(word)))];
   if (folded.length === 0) return [];
-  const terms = mode === 'all' && folded.length > 1 ? wholeWords(connection, folded) : new Map<string, string[]>();
-  const query = folded
-    .map((word) => `(${terms.get(word)?.join(' OR ') ?? `"${word}"*`})`)
-    .join(mode === 'all' ? ' AND ' : ' OR ');
+  const terms = mode === 'all' && folded.length > 1 ? termsFor(connection, folded) : folded.map(asPrefix);
+  const query = terms.join(mode === 'all' ? ' AND ' : ' OR ');
   const sql = `SELECT p.id FROM paper_words AS w CROSS JOIN papers AS p ON p.n = w.rowid
     WHERE w.paper_words MATCH ? ORDER BY p.citation_count DESC, p.id LIMIT ?`;
   return connection.all<[string]>(sql, [query, limit]).map(([id]) => id);
+}
+
+const asPrefix = (word: string) => `"${word}"*`;
+
+/** Keeps the terms of recent words until the graph changes: the readings of one question share most of their words. */
+const recent = new WeakMap<Connection, { readonly version: number; readonly terms: Map<string, string> }>();
+const mostRecent = 1000;
+
+function termsFor(connection: Connection, words: readonly string[]): string[] {
+  const version = readVersion(connection);
+  const kept = recent.get(connection);
+  const terms = kept?.version === version && kept.terms.size < mostRecent ? kept.terms : new Map<string, string>();
+  recent.set(connection, { version, terms });
+  const unknown = words.filter((word) => !terms.has(word));
+  const whole = wholeWords(connection, unknown);
+  for (const word of unknown) terms.set(word, `(${whole.get(word)?.join(' OR ') ?? asPrefix(word)})`);
+  return words.map((word) => terms.get(word)!);
 }
 
 /** Beginnings up to this length have an index of their own. */

@@ -44,6 +44,10 @@ export async function openSqliteStore(options: SqliteOptions): Promise<GraphStor
   return new SqliteStore(connection, patience);
 }
 
+/** Questions read scattered pages, so a larger cache hardly speeds them up. Writing comes back to the same pages of its indexes. */
+const readingCache = 'PRAGMA cache_size = -4000';
+const writingCache = 'PRAGMA cache_size = -32000';
+
 class SqliteStore implements GraphStore {
   readonly kind = 'sqlite';
   readonly location: string;
@@ -58,9 +62,11 @@ class SqliteStore implements GraphStore {
     this.#patience = patience;
     this.location = connection.location;
     connection.exec(openWords);
+    connection.exec(readingCache);
   }
 
   async apply(changes: GraphChanges): Promise<ApplyResult> {
+    this.#connection.exec(writingCache);
     return this.#connection.write(() => applyChanges(this.#connection, changes), this.#patience);
   }
 

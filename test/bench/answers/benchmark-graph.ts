@@ -2,7 +2,7 @@
 import { buildGraph } from '../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
 import type { PaperRow } from '../../../graph/lineage/collect-topology.ts';
-import { titleWords, type WordIndex, wordIndex } from '../../../graph/lineage/title-words.ts';
+import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../../graph/lineage/title-words.ts';
 import { readText } from './files.ts';
 
 export interface PlainPaper {
@@ -15,7 +15,7 @@ export interface PlainPaper {
 export interface TitledGraph {
   readonly graph: CitationGraph;
   readonly titles: readonly (string | null)[];
-  readonly words: WordIndex;
+  readonly words: WordIndex & TitleWords;
   readonly numberOf: ReadonlyMap<string, number>;
 }
 
@@ -65,8 +65,9 @@ export function toTitledGraph(papers: readonly PlainPaper[], timePolicy: 'on' | 
     }),
   );
   const { graph } = buildGraph(rows, { timePolicy });
-  const numberOf = new Map(graph.ids.map((id, number) => [id, number]));
+  const numberOf = new Map([...graph.ids].map((id, number) => [id, number]));
   const titles = new Array<string | null>(papers.length).fill(null);
   for (const { id, title } of papers) titles[numberOf.get(id)!] = title;
-  return { graph, titles, words: wordIndex(titleWords(titles)), numberOf };
+  const words = titleWords(titles);
+  return { graph, titles, words: { ...words, ...wordIndex(words) }, numberOf };
 }

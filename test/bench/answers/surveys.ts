@@ -155,14 +155,14 @@ function dividedAlone({ references, citations }: Survey): number[] {
     references: cited[place]!,
   }));
   const { graph } = buildGraph(rows, { timePolicy: 'off' });
-  const titles = titleWords(graph.ids.map((id) => references[Number(id)]!.title));
+  const titles = titleWords([...graph.ids].map((id) => references[Number(id)]!.title));
   const { clusterOf: subjects } = subjectsAmong(
     graph,
     { titles, topics: new NameCollector().finish(graph.paperCount) },
-    [...graph.ids.keys()],
+    [...Array(graph.paperCount).keys()],
   );
   const ofPlace = new Array<number>(references.length);
-  graph.ids.forEach((id, number) => {
+  [...graph.ids].forEach((id, number) => {
     ofPlace[Number(id)] = subjects[number]!;
   });
   return ofPlace;

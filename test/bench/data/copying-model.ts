@@ -7,6 +7,7 @@
 
 import type { RawTopology } from '../../../graph/lineage/collect-topology.ts';
 import { datePrecision } from '../../../graph/lineage/publication-date.ts';
+import { stringList } from '../../../graph/lineage/string-table.ts';
 
 /** References of the papers of hep-th on the average of each of forty equal parts of them, from few to many. */
 const referencesOfHepth = [
@@ -54,7 +55,7 @@ function youngerBy(u: number, chance: number, papers: number): number {
 function datedTopology(papers: number, offsets: Uint32Array, targets: Uint32Array): RawTopology {
   const times = Float64Array.from({ length: papers }, (_, u) => firstDay + Math.floor((u * daysInAll) / papers));
   return {
-    ids: Array.from({ length: papers }, (_, u) => String(u).padStart(8, '0')),
+    ids: stringList(Array.from({ length: papers }, (_, u) => String(u).padStart(8, '0'))),
     years: Int16Array.from(times, (time) => new Date(time * 86_400_000).getUTCFullYear()),
     times,
     precisions: new Uint8Array(papers).fill(datePrecision.day),

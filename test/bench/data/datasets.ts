@@ -5,9 +5,9 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { encodeSnapshot, openSnapshot } from '../../../graph/engine/snapshot-bytes.ts';
 import { type BuiltGraph, buildFromTopology, buildGraph } from '../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import { encodeSnapshot, openSnapshot } from '../../../graph/lineage/snapshot.ts';
 import { traverse } from '../../../graph/lineage/traversal.ts';
 import { networkRows, readHepth } from '../../support/hepth.ts';
 import { copyingModel, randomNumbers } from './copying-model.ts';
@@ -39,7 +39,7 @@ const papersOfHepth = 27_770;
 const sizes = { hepth: papersOfHepth, s10: 10 * papersOfHepth, s100: 100 * papersOfHepth };
 const seed = 42;
 /** Part of the name of the folder: raise it when what is written changes. */
-const layout = 3;
+const layout = 4;
 const fewestAncestors = 100;
 
 /** Makes the files unless they are there. */
@@ -66,9 +66,9 @@ export function prepareDataset(cache: string, name: DatasetName, corpus: string 
 
 /** The graph of a dataset, as a server opens it. */
 export function openDataset(folder: string): CitationGraph {
-  const opened = openSnapshot(readSnapshotBytes(folder));
+  const opened = openSnapshot<CitationGraph>(readSnapshotBytes(folder), layout);
   if (!opened.ok) throw new Error(`${snapshotFile(folder)}: ${opened.reason}; remove the folder to have it made again`);
-  return opened.graph;
+  return opened.value;
 }
 
 export function readSnapshotBytes(folder: string): ArrayBuffer {
@@ -114,7 +114,7 @@ function buildMade(name: DatasetName, folder: string): BuiltGraph {
 
 function writeDataset(folder: string, built: BuiltGraph, about: Pick<Dataset, 'name' | 'title' | 'real'>): void {
   const { graph } = built;
-  writeFileSync(snapshotFile(folder), encodeSnapshot(built, 'benchmark'));
+  writeFileSync(snapshotFile(folder), Buffer.concat(encodeSnapshot(graph, layout)));
   writeRows(folder, graph);
   const questions: Questions = { hubs: mostCited(graph, 10), pairs: leadingPairs(graph, 10) };
   writeFileSync(join(folder, 'questions.json'), JSON.stringify(questions));

@@ -25,6 +25,8 @@ export interface SizeReport {
     readonly medianMs: number;
     readonly p95Ms: number;
     readonly mostMs: number;
+    /** In the first round, where the time of V8's compiler threads counts too. */
+    readonly firstP95Ms: number | null;
     /** Dividing into subjects has none. */
     readonly hasGoal: boolean;
   }[];
@@ -35,6 +37,7 @@ const { title, ...subjects } = JSON.parse(readFileSync(join(folder, 'graph.json'
   title: string;
 };
 const rows: SizeReport['rows'][number][] = [];
+const firstRound = new Map<string, number>();
 
 async function cpuMsOf(work: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage();
@@ -47,35 +50,65 @@ async function cpuMsOf(work: () => Promise<unknown>): Promise<number> {
 
 function add(question: string, times: readonly number[], hasGoal = true): void {
   const [medianMs, p95Ms, mostMs] = [0.5, 0.95, 1].map((part) => quantile(times, part)) as [number, number, number];
-  rows.push({ question, medianMs, p95Ms, mostMs, hasGoal });
+  rows.push({ question, medianMs, p95Ms, mostMs, firstP95Ms: firstRound.get(question) ?? null, hasGoal });
 }
 
 const residentMb = (): number => Math.round(process.memoryUsage.rss() / 1e6);
 const systems = readFileSync(bundledSystems(), 'utf8').trimEnd().split('\n');
 const began = performance.now();
 const store = await openStore(join(folder, 'stemma.db'), { create: false });
-const engine = openEngine({ store, snapshotDir: folder, systems: systems.map((line) => JSON.parse(line) as System) });
+const open = () =>
+  openEngine({ store, snapshotDir: folder, systems: systems.map((line) => JSON.parse(line) as System) });
+let engine = open();
 const startCpuMs = await cpuMsOf(() => engine.warmUp());
 const start = { wallMs: performance.now() - began, cpuMs: startCpuMs };
 const readyMb = residentMb();
 
-/** Unmeasured first: a server has answered such questions before. */
-const warmUps = 4;
-const groups = [
+const kinds = [
   { questions: aboutPapers, count: subjects.papers.length },
   { questions: aboutTopics, count: subjects.topics.length },
   { questions: aboutAll, count: 3 },
-];
-for (const { questions, count } of groups) {
-  for (const [question, ask] of Object.entries(questions)) {
-    if (!question.includes(only)) continue;
-    for (let at = 0; at < warmUps && count > warmUps; at++) await ask(engine, subjects, count - 1 - at);
-    const times: number[] = [];
-    for (let at = 0; at < count; at++) times.push(await cpuMsOf(() => ask(engine, subjects, at)));
-    add(question, times);
-  }
+]
+  .flatMap(({ questions, count }) => Object.entries(questions).map(([question, ask]) => ({ question, ask, count })))
+  .filter(({ question }) => question.includes(only));
+
+async function timesOf({ ask, count }: (typeof kinds)[number]): Promise<number[]> {
+  const times: number[] = [];
+  for (let at = 0; at < count; at++) times.push(await cpuMsOf(() => ask(engine, subjects, at)));
+  return times;
+}
+
+/** Questions of each kind that are not measured in the first round. */
+const warmUps = 4;
+for (const kind of kinds) {
+  for (let at = 0; at < warmUps && kind.count > warmUps; at++) await kind.ask(engine, subjects, kind.count - 1 - at);
+  firstRound.set(kind.question, quantile(await timesOf(kind), 0.95));
 }
 const askedMb = residentMb();
+
+// In later rounds the code is compiled, as in a server that has run for a while. A new engine remembers no topic and no answer.
+const rounds = 3;
+const measured = kinds.map((): number[][] => []);
+for (let round = 0; round < rounds; round++) {
+  for (const [at, kind] of kinds.entries()) {
+    if (!(kind.question in aboutPapers)) {
+      engine = open();
+      await engine.understand('', { thisYear: 2026 });
+    }
+    measured[at]!.push(await timesOf(kind));
+  }
+}
+kinds.forEach(({ question, count }, at) => {
+  const medianOf = (subject: number) =>
+    quantile(
+      measured[at]!.map((times) => times[subject]!),
+      0.5,
+    );
+  add(
+    question,
+    Array.from({ length: count }, (_, subject) => medianOf(subject)),
+  );
+});
 if ('after a change'.includes(only)) {
   await askAfterChanges(engine, subjects, async (question, ask) => add(question, [await cpuMsOf(ask)]));
 }

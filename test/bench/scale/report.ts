@@ -9,8 +9,8 @@ export interface SizeGoal {
 export function sizeTable({ title, papers, citations, rows, memory, start }: SizeReport, goal: SizeGoal): string {
   const over = rows.filter(({ p95Ms, hasGoal }) => hasGoal && p95Ms >= goal.cpuMs);
   const counted = (count: number) => count.toLocaleString('en-US');
-  const lines = rows.map(({ question, medianMs, p95Ms, mostMs, hasGoal }) => {
-    const times = [medianMs, p95Ms, mostMs].map((time) => time.toFixed(1).padStart(9)).join('');
+  const lines = rows.map(({ question, medianMs, p95Ms, mostMs, firstP95Ms, hasGoal }) => {
+    const times = [medianMs, p95Ms, mostMs, firstP95Ms].map((time) => (time?.toFixed(1) ?? '').padStart(9)).join('');
     return `${question.padEnd(44)}${times}${hasGoal && p95Ms >= goal.cpuMs ? '  over' : ''}`;
   });
   return [
@@ -18,8 +18,9 @@ export function sizeTable({ title, papers, citations, rows, memory, start }: Siz
     `Ready ${Math.round(start.wallMs)} ms after the start (${Math.round(start.cpuMs)} ms CPU; goal 1000).`,
     `Memory: ${memory.readyMb} MB when ready, ${memory.askedMb} MB after all questions (goal ${goal.memoryMb}), ${memory.changedMb} MB after two changes.`,
     `p95 under ${goal.cpuMs} ms CPU: all but ${over.length} of ${rows.filter(({ hasGoal }) => hasGoal).length} kinds of question.`,
+    'Each question counts with its median of three rounds. "1st p95" is of the round before, in which V8 compiles the code.',
     '',
-    `${'CPU milliseconds'.padEnd(44)}   median      p95     most`,
+    `${'CPU milliseconds'.padEnd(44)}   median      p95     most  1st p95`,
     ...lines,
   ].join('\n');
 }

@@ -1,7 +1,7 @@
 /** Measures what only lineage asks: main paths, criticality, essential citations. */
 import { buildGraph } from '../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import { unitCriticality } from '../../../graph/lineage/criticality.ts';
+import { criticalPapers } from '../../../graph/lineage/criticality.ts';
 import { heaviestCitations } from '../../../graph/lineage/heaviest-citations.ts';
 import { type LineageDag, lineageAmong, lineageDag } from '../../../graph/lineage/lineage-dag.ts';
 import { keyRoutes } from '../../../graph/lineage/main-path.ts';
@@ -20,11 +20,11 @@ export function measureLineage(recorder: Recorder): void {
   const dag = lineageDag(graph);
   recorder.measure('main-paths', () => {
     const counts = searchPathCounts(dag, 'spc');
-    unitCriticality(dag);
+    criticalPapers(dag);
     return keyRoutes(dag, counts, 10).length;
   });
   recorder.measure('search-path-counts', () => void searchPathCounts(dag, 'spc'));
-  recorder.measure('criticality', () => void unitCriticality(dag));
+  recorder.measure('criticality', () => void criticalPapers(dag));
   if (recorder.wants('exact-ranking')) recorder.figure('rankedUnlikeExact', citationsRankedUnlikeExact(dag));
   recorder.measure('reduction', () => countOnes(transitiveReduction(dag)));
   // The widest walk there is: from the oldest papers that have citations at all, over every citation that they lead to.
@@ -40,7 +40,7 @@ function reducedByStrictDates(graph: CitationGraph): number {
   const { paperCount, referenceOffsets, referenceTargets, times, years, ids } = graph;
   const rows = Array.from({ length: paperCount }, (_, u) => ({
     handle: u,
-    id: ids[u]!,
+    id: ids.at(u),
     year: years[u]!,
     publishedOn: new Date(times[u]! * 86_400_000).toISOString().slice(0, 10),
     stub: false,
@@ -80,13 +80,14 @@ function citationsRankedUnlikeExact(dag: LineageDag): number {
   }).length;
 }
 
-function exactCounts({ paperCount, references, citations }: LineageDag): { arriving: bigint[]; leaving: bigint[] } {
+function exactCounts({ paperCount, references }: LineageDag): { arriving: bigint[]; leaving: bigint[] } {
   const arriving = new Array<bigint>(paperCount).fill(1n);
-  const leaving = new Array<bigint>(paperCount).fill(1n);
-  const add = (counts: bigint[], rows: LineageDag['references'], u: number): void => {
-    if (rowLength(rows, u) > 0) counts[u] = rowOf(rows, u).reduce((sum, v) => sum + counts[v]!, 0n);
-  };
-  for (let u = 0; u < paperCount; u++) add(arriving, references, u);
-  for (let u = paperCount - 1; u >= 0; u--) add(leaving, citations, u);
+  const leaving = new Array<bigint>(paperCount).fill(0n);
+  for (let u = 0; u < paperCount; u++)
+    arriving[u] = rowOf(references, u).reduce((sum, v) => sum + arriving[v]!, 0n) || 1n;
+  for (let u = paperCount - 1; u >= 0; u--) {
+    leaving[u] ||= 1n;
+    for (const v of rowOf(references, u)) leaving[v]! += leaving[u]!;
+  }
   return { arriving, leaving };
 }

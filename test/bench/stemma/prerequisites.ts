@@ -2,7 +2,6 @@
 import { collectedFacts, toFacts } from '../../../graph/engine/load-facts.ts';
 import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
 import type { PaperFacts } from '../../../graph/lineage/paper-facts.ts';
-import { paperNumbers } from '../../../graph/lineage/paper-numbers.ts';
 import { explain } from '../../../graph/lineage/prerequisites-why.ts';
 import { beforePaper } from '../../../graph/lineage/study-choice.ts';
 import { randomNumbers } from '../data/copying-model.ts';
@@ -29,6 +28,6 @@ export function measurePrerequisites(recorder: Recorder): void {
 
 /** The datasets know who cites whom, and no more. */
 function factsWithoutTitles(graph: CitationGraph): PaperFacts {
-  const facts = toFacts(graph, collectedFacts(graph, paperNumbers(graph.ids), [], []));
+  const facts = toFacts(graph, collectedFacts(graph, [], []));
   return { ...facts, isReadable: new Uint8Array(graph.paperCount).fill(1) };
 }

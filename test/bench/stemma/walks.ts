@@ -23,7 +23,12 @@ export function measureWalks(recorder: Recorder): void {
   );
   recorder.measure('distances', () =>
     sum(
-      hubs.map((hub) => traverse(graph, [hub], 'descendants', everything).depths.reduce((all, depth) => all + depth)),
+      hubs.map((hub) =>
+        traverse(graph, [hub], 'descendants', everything).countsByDepth.reduce(
+          (all, count, depth) => all + count * depth,
+          0,
+        ),
+      ),
     ),
   );
   recorder.measure('pairs', () => sum(pairs.map(([newer, older]) => distance(graph, newer, older, everything))));

@@ -16,10 +16,10 @@ it('finds the subjects that were planted in a whole field, also for papers that 
       ...{ publishedOn: null, stub: false, references: Array.from({ length: 6 }, () => referenceOf(handle)) },
     })),
   );
-  const facts = toFacts(graph, collectedFacts(graph, new Map(), [], []));
+  const facts = toFacts(graph, collectedFacts(graph, [], []));
   const { clusterOf } = dividedGraph(graph, facts, { resolution: 1, seed: 1, runs: 1 }).best;
-  const planted = (paper: number) => Number(graph.ids[paper]) % subjects;
-  const found = Array.from({ length: subjects }, (_, at) => clusterOf[graph.ids.indexOf(`00000${at}`)]);
+  const planted = (paper: number) => Number(graph.ids.at(paper)) % subjects;
+  const found = Array.from({ length: subjects }, (_, at) => clusterOf[graph.ids.numberOf(`00000${at}`)!]);
   expect(new Set(found).size).toBe(subjects);
   const right = clusterOf.filter((cluster, paper) => cluster === found[planted(paper)]);
   expect(right.length / graph.paperCount).toBeGreaterThan(0.97);

@@ -1,24 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { followChanges } from '../../../../graph/engine/follow-changes.ts';
-import { readKnownPapers } from '../../../../graph/engine/load-facts.ts';
-import { buildFromTopology } from '../../../../graph/lineage/build-graph.ts';
-import { TopologyCollector } from '../../../../graph/lineage/collect-topology.ts';
+import { readHeldGraph } from '../../../../graph/engine/held-graph.ts';
 import type { Citation } from '../../../../graph/model/citation.ts';
 import type { StoredPaper } from '../../../../graph/model/paper.ts';
 import type { GraphChanges, GraphStore } from '../../../../graph/store/graph-store.ts';
 import { storedPaper, storeWith } from './small-graph.ts';
 
-async function readAll(store: GraphStore) {
-  const collector = new TopologyCollector();
-  for await (const batch of store.topology()) collector.addAll(batch);
-  const { graph } = buildFromTopology(collector.finish());
-  const numberOf = new Map(graph.ids.map((id, number) => [id, number]));
-  return { graph, numberOf, known: await readKnownPapers(store, graph, numberOf), version: await store.version() };
-}
+const readAll = async (store: GraphStore) => readHeldGraph(store, await store.version());
 
 const id = fc.integer({ min: 1, max: 14 }).map((number) => `title:${number}`);
-const word = fc.constantFrom('paxos', 'clocks', 'logs', 'tutorial', 'survey');
+const word = fc.oneof(
+  fc.constantFrom('paxos', 'Paxos', 'clocks', 'logs:', 'tutorial', 'survey'),
+  fc.stringMatching(/^[a-cé論]{2,3}$/),
+);
 const paper: fc.Arbitrary<StoredPaper> = fc
   .record({
     id,
@@ -68,10 +63,10 @@ describe('what is held of a graph', () => {
           const store = await storeWith({ papers: first, citations: cited });
           const held = await readAll(store);
           for (const changes of steps) await withKnownEnds(store, changes);
-          const followed = await followChanges(store, held);
+          const followed = await followChanges(store, held, await store.version());
           const now = await readAll(store);
           expect(followed?.graph).toEqual(now.graph);
-          expect(await followed?.followFacts(held.known)).toEqual(now.known);
+          expect(followed?.known).toEqual(now.known);
           await store.close();
         },
       ),
@@ -83,6 +78,6 @@ describe('what is held of a graph', () => {
     const store = await storeWith({ papers: [storedPaper({ id: 'a' })] });
     const held = await readAll(store);
     await store.apply({ clear: true, papers: [storedPaper({ id: 'b' })] });
-    expect(await followChanges(store, held)).toBeNull();
+    expect(await followChanges(store, held, await store.version())).toBeNull();
   });
 });

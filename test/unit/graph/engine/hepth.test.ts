@@ -36,7 +36,7 @@ describeCorpus('hep-th through a store', (path) => {
   it('reaches what the arrays reach without one, and in all at most 1 % less than igraph, which breaks no cycles', async () => {
     const oracle = readOracle<{ ancestors_out: Closures; descendants_in: Closures }>(path(), 'hepth-reach-in-time');
     const { graph } = buildGraph(networkRows(readHepth(path())));
-    const numberOf = new Map(graph.ids.map((id, number) => [id, number]));
+    const numberOf = new Map([...graph.ids].map((id, number) => [id, number]));
     const total = { ours: 0, igraph: 0 };
     for (const [direction, closures] of [
       ['ancestors', oracle.ancestors_out],

@@ -1,4 +1,4 @@
-import { readdir, readFile, truncate, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Engine, type GraphStore, openEngine } from '../../../../graph/index.ts';
@@ -140,15 +140,28 @@ describe('the snapshot', () => {
     await engine.close();
   });
 
-  it('that is older than the store is passed over and replaced', async () => {
+  it('that is older than the store is brought up to date with the changes since, and replaced', async () => {
     const { folder, file } = await written();
     const before = await readFile(file);
     await (await storeWith({}, { folder })).apply(arrival);
     const { engine, loads } = await reopened(folder);
     expect(await descendantsOf(engine, parliament)).toContain(epaxos.id);
-    expect(loads()).toBe(1);
+    expect(loads()).toBe(0);
     await engine.close();
     expect((await readFile(file)).equals(before)).toBe(false);
+  });
+
+  it.each([
+    ['other citations', { ...smallGraph, citations: [] }],
+    ['another library', { ...smallGraph, origin: { library: 'other', change: 1 } }],
+  ])('is no base for the changes of a database with %s that took its place', async (_, other) => {
+    const { folder } = await written();
+    for (const name of await readdir(folder)) if (!name.endsWith('.snapshot')) await rm(join(folder, name));
+    await (await storeWith(other, { folder })).apply(arrival);
+    const { engine, loads } = await reopened(folder);
+    await engine.warmUp();
+    expect(loads()).toBe(1);
+    await engine.close();
   });
 
   it.each([
@@ -187,9 +200,8 @@ describe('the snapshot', () => {
     await engine.close();
   });
 
-  it('has what is known of papers in a file of its own, which is not believed when a bit of it is altered', async () => {
-    const { folder } = await written();
-    const file = join(folder, (await readdir(folder)).find((name) => name.endsWith('.facts'))!);
+  it('holds what is known of papers too, and is replaced with a warning when it is damaged', async () => {
+    const { folder, file } = await written();
     const of = { text: 'Raft', kind: 'paper', papers: [raft] } as const;
     const planned = async () => {
       const { engine, warnings } = await reopened(folder);

@@ -30,7 +30,7 @@ const row = (handle: number, references: number[], more: Partial<PaperRow> = {})
 describe('building a graph', () => {
   it('numbers papers by time and keeps both directions', () => {
     const { graph } = draw(diamond);
-    expect(graph.ids).toEqual(['a', 'b', 'c', 'd']);
+    expect([...graph.ids]).toEqual(['a', 'b', 'c', 'd']);
     expect([...graph.referenceOffsets]).toEqual([0, 0, 1, 2, 4]);
     expect([...graph.referenceTargets]).toEqual([0, 0, 1, 2]);
     expect([...graph.citationOffsets]).toEqual([0, 2, 3, 4, 4]);
@@ -88,7 +88,7 @@ describe('building a graph', () => {
         const { order, ...built } = buildGraph(shuffled);
         const { order: _, ...expected } = buildGraph(rows);
         expect(built).toEqual(expected);
-        expect(Array.from(order, (place) => shuffled[place]!.id)).toEqual(built.graph.ids);
+        expect(Array.from(order, (place) => shuffled[place]!.id)).toEqual([...built.graph.ids]);
       }),
       { numRuns: 300 },
     );
@@ -184,7 +184,7 @@ describe('the time policy', () => {
     expect(citationTexts(graph, 'lineage')).toContain('a>b');
     expect(report.setAside).toHaveLength(1);
     const { citing, cited } = report.setAside[0]!;
-    expect([graph.ids[citing], graph.ids[cited]]).toContain('x');
+    expect([graph.ids.at(citing), graph.ids.at(cited)]).toContain('x');
   });
 
   it('never follows a citation against time, even where imprecise dates contradict it', () => {
@@ -202,7 +202,7 @@ describe('the time policy', () => {
 
   it('numbers a paper after those it cites where dates leave it open', () => {
     const { graph } = draw({ papers: { a: '1998-03-01', w: 1998 }, citations: [['a', 'w']] });
-    expect(graph.ids).toEqual(['w', 'a']);
+    expect([...graph.ids]).toEqual(['w', 'a']);
   });
 
   it('leaves no cycle, sets nothing aside without a reason, and keeps the rows sound', () => {
@@ -236,7 +236,7 @@ describe('the time policy', () => {
 
   it('when off, orders by time and sets nothing aside', () => {
     const { graph, report } = draw(mutualCitation, { timePolicy: 'off' });
-    expect(graph.ids).toEqual(['old', 'a', 'b', 'young']);
+    expect([...graph.ids]).toEqual(['old', 'a', 'b', 'young']);
     expect(report).toMatchObject({ timePolicy: 'off', setAside: [], mutualCitations: [] });
   });
 });
@@ -273,7 +273,7 @@ describe('imputed years', () => {
         ['y', 'z'],
       ],
     });
-    expect(report.imputed.map(({ paper, year }) => [graph.ids[paper], year])).toEqual([['x', 1990]]);
+    expect(report.imputed.map(({ paper, year }) => [graph.ids.at(paper), year])).toEqual([['x', 1990]]);
     expect(report.undetermined).toBe(2);
     expect(graph.times[numberOf(graph, 'y')]).toBeNaN();
   });
@@ -327,7 +327,9 @@ describeCorpus('the time policy on hep-th', (path) => {
     const hidden = rows.map((paper, i) => (i % 10 === 3 ? { ...paper, year: null } : paper));
     const { graph, report } = buildGraph(hidden);
     const truth = new Map(rows.map(({ id, year }) => [id, year!]));
-    const near = report.imputed.filter(({ paper, year }) => Math.abs(truth.get(graph.ids[paper]!)! - year) <= 1).length;
+    const near = report.imputed.filter(
+      ({ paper, year }) => Math.abs(truth.get(graph.ids.at(paper))! - year) <= 1,
+    ).length;
     expect(report.imputed.length + report.undetermined).toBe(2777);
     expect(report.undetermined).toBeLessThan(60);
     expect(near / report.imputed.length).toBeGreaterThan(0.7);

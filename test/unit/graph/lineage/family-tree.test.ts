@@ -15,7 +15,7 @@ const unknown = -32768;
 
 /** Titles that share words in threes, so that likeness of titles takes part. */
 const factsOf = (graph: CitationGraph) => ({
-  titles: titleWords(graph.ids.map((_, paper) => `subject${paper % 3} paper${paper}`)),
+  titles: titleWords([...graph.ids].map((_, paper) => `subject${paper % 3} paper${paper}`)),
 });
 
 describe('familyTree', () => {
@@ -70,7 +70,7 @@ describe('familyTree', () => {
     });
     const [paxos, twin, raft] = ['paxos', 'twin', 'raft'].map((id) => numberOf(graph, id)) as [number, number, number];
     const named: Record<string, string> = { paxos: 'The Part-Time Parliament', twin: 'Understandable Consensus' };
-    const titles = titleWords(graph.ids.map((id) => named[id] ?? 'In Search of Understandable Consensus'));
+    const titles = titleWords([...graph.ids].map((id) => named[id] ?? 'In Search of Understandable Consensus'));
     const parentOfRaft = (strength: CitationStrength) =>
       familyTree(graph, { titles, strength }, [paxos], [twin, raft], 'descendants')[1]!.parent;
     const strength = new CitationStrength(graph);
@@ -102,7 +102,7 @@ describe('familyTree', () => {
     const treeOf = (direction: 'ancestors' | 'descendants') => {
       const { papers } = traverse(graph, [at('root')], direction);
       const tree = familyTree(graph, { ...factsOf(graph), strength }, [at('root')], papers, direction);
-      return Object.fromEntries(tree.map(({ paper, parent }) => [graph.ids[paper], graph.ids[parent!]]));
+      return Object.fromEntries(tree.map(({ paper, parent }) => [graph.ids.at(paper), graph.ids.at(parent!)]));
     };
 
     it('leaves out what comes from elsewhere, with all that builds on it, and ends at what only uses the root', () => {
@@ -124,13 +124,13 @@ describe('familyTree', () => {
         const tree = familyTree(graph, factsOf(graph), [root], traverse(graph, [root], direction).papers, direction);
         const year = (paper: number): number | null => (graph.years[paper] === unknown ? null : graph.years[paper]!);
         const papers = [{ paper: root, parent: null }, ...tree].map(({ paper, parent }) => ({
-          id: graph.ids[paper]!,
-          parent: parent === null ? null : graph.ids[parent]!,
+          id: graph.ids.at(paper),
+          parent: parent === null ? null : graph.ids.at(parent),
           year: year(paper),
         }));
         const rows = stemmaRows({ direction, papers }, new Map(papers.map(({ id }) => [id, 8])));
         expect(rows.papers.length + rows.undated.length).toBe(papers.length);
-        expect(rows.papers.find(({ id }) => id === graph.ids[root])!.row).toBe(0);
+        expect(rows.papers.find(({ id }) => id === graph.ids.at(root))!.row).toBe(0);
       }),
       { numRuns: 150 },
     );
@@ -235,7 +235,7 @@ describe('cutTree', () => {
     const facts = { ...factsOf(graph), strength };
     const papers = traverse(graph, [at('root')], 'descendants').papers;
     const tree = familyTree(graph, facts, [at('root')], papers, 'descendants');
-    const kept = cutTree(graph, tree, 3).papers.map(({ paper }) => graph.ids[paper]);
+    const kept = cutTree(graph, tree, 3).papers.map(({ paper }) => graph.ids.at(paper));
     expect(kept).toEqual(expect.arrayContaining(['heir', 'grandchild']));
     expect(kept).not.toContain('a');
   });
@@ -259,8 +259,8 @@ describe('cutTree', () => {
       'descendants',
     );
     const { papers, hidden } = cutTree(graph, tree, 1);
-    expect(papers.map(({ paper }) => graph.ids[paper])).toEqual(['hub']);
-    expect(Object.fromEntries([...hidden].map(([paper, count]) => [graph.ids[paper], count]))).toEqual({
+    expect(papers.map(({ paper }) => graph.ids.at(paper))).toEqual(['hub']);
+    expect(Object.fromEntries([...hidden].map(([paper, count]) => [graph.ids.at(paper), count]))).toEqual({
       hub: 2,
       root: 1,
     });

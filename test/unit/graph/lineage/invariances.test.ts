@@ -5,11 +5,11 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lineageBetween, papersBetween } from '../../../../graph/lineage/between.ts';
+import { Chains, papersBetween } from '../../../../graph/lineage/between.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { connectors } from '../../../../graph/lineage/connectors.ts';
-import { unitCriticality } from '../../../../graph/lineage/criticality.ts';
-import { heights, layers } from '../../../../graph/lineage/layers.ts';
+import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
+import { layers } from '../../../../graph/lineage/layers.ts';
 import { lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { globalMainPath } from '../../../../graph/lineage/main-path.ts';
 import { kShortestPaths, longestPath } from '../../../../graph/lineage/ranked-paths.ts';
@@ -24,16 +24,15 @@ import { type Drawing, draw, randomDrawing } from '../../../support/graphs.ts';
 
 /** All that the methods say of a graph, by name instead of number, without choices among equals. */
 function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ignored: ReadonlySet<string> = new Set()) {
-  const names = graph.ids.map(nameOf);
+  const names = [...graph.ids].map(nameOf);
   const shown = Array.from(names.keys())
     .filter((u) => !ignored.has(names[u]!))
     .sort((u, v) => (names[u]! < names[v]! ? -1 : 1));
   const dag = lineageDag(graph);
   const essential = transitiveReduction(dag);
   const layer = layers(dag);
-  const height = heights(dag);
   const ancestors = ancestorCounts(dag);
-  const criticality = unitCriticality(dag);
+  const criticality = criticalPapers(dag);
   const counts = searchPathMethods.map((method) => searchPathCounts(dag, method));
   const citations: unknown[] = [];
   for (const u of shown) {
@@ -53,9 +52,8 @@ function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ign
     papers: shown.map((u) => ({
       name: names[u],
       layer: layer[u],
-      height: height[u],
       ancestors: ancestors[u],
-      critical: criticality.values[u],
+      critical: criticality.papers.includes(u),
       component: sizes[componentOf[u]!],
       before: levels(graph, u, 'ancestors', names),
       after: levels(graph, u, 'descendants', names),
@@ -71,8 +69,8 @@ function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ign
           count: shortest?.count,
           levels: shortest?.levels.map(byName),
           between: byName(papersBetween(graph, from, to)),
-          lengths: kShortestPaths(lineageBetween(graph, from, to), 4).map(({ length }) => length),
-          longest: longestPath(lineageBetween(graph, from, to)).length,
+          lengths: kShortestPaths(new Chains(graph, from, to), 4).map(({ length }) => length),
+          longest: longestPath(new Chains(graph, from, to)).length,
           connecting: connecting?.connectors.map(({ paper, score }) => `${names[paper]} ${score.toFixed(9)}`).sort(),
         };
       }),
@@ -81,8 +79,8 @@ function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ign
 }
 
 function levels(graph: CitationGraph, root: number, direction: 'ancestors' | 'descendants', names: string[]): string[] {
-  const { papers, depths } = traverse(graph, [root], direction);
-  return Array.from(papers, (paper, i) => `${depths[i]} ${names[paper]}`).sort();
+  const { papers, depthOf } = traverse(graph, [root], direction);
+  return Array.from(papers, (paper) => `${depthOf(paper)} ${names[paper]}`).sort();
 }
 
 const identity = (id: string): string => id;
@@ -155,9 +153,9 @@ describe('answers do not change', () => {
         const mirror = draw(mirrored).graph;
         const forward = describeGraph(graph, identity);
         const backward = describeGraph(mirror, identity);
-        expect(
-          backward.papers.map(({ name, before, after, layer, height }) => [name, after, before, height, layer]),
-        ).toEqual(forward.papers.map(({ name, before, after, layer, height }) => [name, before, after, layer, height]));
+        expect(backward.papers.map(({ name, before, after, critical }) => [name, after, before, critical])).toEqual(
+          forward.papers.map(({ name, before, after, critical }) => [name, before, after, critical]),
+        );
         expect(backward.papers.map(({ critical, component }) => [critical, component])).toEqual(
           forward.papers.map(({ critical, component }) => [critical, component]),
         );

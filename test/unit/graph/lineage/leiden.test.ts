@@ -219,7 +219,7 @@ describe('cluster stability', () => {
       citations: [...inside, ...['a1', 'a2', 'b1', 'b2'].map((id) => ['z', id] as const)],
     }).graph;
     const { between, meanAri, coAssignment } = clusterStability(torn);
-    const z = torn.ids.indexOf('z');
+    const z = torn.ids.numberOf('z')!;
     expect(coAssignment[z]).toBeLessThan(1);
     coAssignment.forEach((share, paper) => {
       if (paper !== z) expect(share).toBeGreaterThan(coAssignment[z]!);

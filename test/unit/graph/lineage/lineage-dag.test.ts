@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { criticalPapers, unitCriticality } from '../../../../graph/lineage/criticality.ts';
-import { heights, layers } from '../../../../graph/lineage/layers.ts';
+import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
+import { layers } from '../../../../graph/lineage/layers.ts';
 import { citationsAmong, type LineageDag, lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { log10Of } from '../../../../graph/lineage/scaled-numbers.ts';
 import { searchPathCounts } from '../../../../graph/lineage/search-path-count.ts';
@@ -16,10 +16,9 @@ import { garfieldNames, networkRows, readGarfield, readHepth, readOracle } from 
 const shortcut = { ...diamond, citations: [...diamond.citations, ['d', 'a'] as const] };
 
 describe('layers', () => {
-  it('count generations above the foundations, heights those below the tips', () => {
+  it('count generations above the foundations', () => {
     const dag = lineageDag(draw(shortcut).graph);
     expect([...layers(dag)]).toEqual([0, 1, 1, 2]);
-    expect([...heights(dag)]).toEqual([2, 1, 1, 0]);
   });
 
   it('are one more than the largest among the references, for every paper', () => {
@@ -36,23 +35,15 @@ describe('layers', () => {
 });
 
 describe('unit criticality', () => {
-  it('is zero on the longest chains and the shortfall elsewhere', () => {
+  it('finds the papers on the longest chains, and no others', () => {
     const longChain = chain(4);
     const { graph } = draw({
       papers: { ...longChain.papers, side: 1903 },
       citations: [...longChain.citations, ['side', 'p0001']],
     });
-    const criticality = unitCriticality(lineageDag(graph));
-    expect(criticality.longest).toBe(3);
-    expect(Array.from(criticality.values, (value, u) => [graph.ids[u], value])).toEqual([
-      ['p0000', 0],
-      ['p0001', 0],
-      ['p0002', 0],
-      ['p0003', 0],
-      ['side', 1],
-    ]);
-    expect(criticalPapers(criticality)).toHaveLength(4);
-    expect(criticalPapers(criticality, 1)).toHaveLength(5);
+    const { longest, papers } = criticalPapers(lineageDag(graph));
+    expect(longest).toBe(3);
+    expect(Array.from(papers, (u) => graph.ids.at(u))).toEqual(['p0000', 'p0001', 'p0002', 'p0003']);
   });
 });
 
@@ -183,7 +174,7 @@ describeCorpus('hep-th as a dag', (path) => {
     expect(citations).toBe(oracle.m);
     expect(essential).toBe(oracle.trEdges);
     expect(ancestorCounts(dag).reduce((sum, count) => sum + count, 0)).toBe(oracle.reachSum);
-    expect(unitCriticality(dag).longest).toBe(oracle.depth);
+    expect(criticalPapers(dag).longest).toBe(oracle.depth);
   };
 
   it('by strict dates has the published reduction, depth, reach and criticality basket', () => {
@@ -192,13 +183,11 @@ describeCorpus('hep-th as a dag', (path) => {
     const { graph } = buildGraph(networkRows(network, (citing, cited) => network.days[citing]! > network.days[cited]!));
     const dag = lineageDag(graph);
     check(dag, oracle.hepth_strict_date);
-    const criticality = unitCriticality(dag);
+    const criticality = criticalPapers(dag);
     const mainPath = new Set(oracle.hepth_strict_date.globalMainPath.map((id) => String(id).padStart(5, '0')));
-    const onMainPath = (papers: Uint32Array): number => papers.filter((u) => mainPath.has(graph.ids[u]!)).length;
-    expect(criticalPapers(criticality)).toHaveLength(391);
-    expect(onMainPath(criticalPapers(criticality))).toBe(238);
-    expect(criticalPapers(criticality, 5)).toHaveLength(1564);
-    expect(onMainPath(criticalPapers(criticality, 5))).toBe(288);
+    const onMainPath = (papers: Uint32Array): number => papers.filter((u) => mainPath.has(graph.ids.at(u))).length;
+    expect(criticality.papers).toHaveLength(391);
+    expect(onMainPath(criticality.papers)).toBe(238);
   });
 
   it('by arXiv number has the published reduction and depth; its mean degree is within 2 % of Clough et al.', () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import { heaviestCitations } from '../../../../graph/lineage/heaviest-citations.ts';
 import { type LineageDag, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { globalMainPath, keyRoutes, localMainPath } from '../../../../graph/lineage/main-path.ts';
+import { globalMainPath, keyRoutes } from '../../../../graph/lineage/main-path.ts';
 import { log10Of, ratio, type ScaledNumber, scaledAt } from '../../../../graph/lineage/scaled-numbers.ts';
 import {
   type SearchPathMethod,
@@ -11,7 +11,7 @@ import {
   searchPathMethods,
   searchPathWeight,
 } from '../../../../graph/lineage/search-path-count.ts';
-import { rowLength, rowOf } from '../../../../graph/lineage/walk-rows.ts';
+import { rowOf } from '../../../../graph/lineage/walk-rows.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { diamond, draw, randomDrawing } from '../../../support/graphs.ts';
 import { networkRows, readHepth, readOracle, readPajekArcs } from '../../../support/hepth.ts';
@@ -45,7 +45,7 @@ function dagOfFlow(arcs: readonly (readonly [number, number])[]): {
   }));
   const { graph, report } = buildGraph(rows);
   expect(report.setAside).toEqual([]);
-  return { dag: lineageDag(graph), place: (vertex) => graph.ids.indexOf(String(vertex).padStart(6, '0')) };
+  return { dag: lineageDag(graph), place: (vertex) => [...graph.ids].indexOf(String(vertex).padStart(6, '0')) };
 }
 
 function weights(arcs: readonly (readonly [number, number])[], method: SearchPathMethod): number[] {
@@ -93,7 +93,7 @@ describe('search path counts', () => {
         const counts = searchPathCounts(dag, 'spc');
         let shares = 0;
         for (let u = 0; u < dag.paperCount; u++) {
-          if (rowLength(dag.citations, u) > 0) continue;
+          if (isCited(dag, u)) continue;
           const cited = neighbours(dag, u);
           if (cited.length === 0) shares += ratio({ mantissa: 1, exponent: 0 }, counts.total);
           for (const v of cited) shares += ratio(searchPathWeight(counts, u, v), counts.total);
@@ -178,6 +178,12 @@ function neighbours(dag: LineageDag, u: number): number[] {
   return [...rowOf(dag.references, u)];
 }
 
+function isCited(dag: LineageDag, paper: number): boolean {
+  return Array.from({ length: dag.paperCount }, (_, u) => neighbours(dag, u))
+    .flat()
+    .includes(paper);
+}
+
 /** All paths from a foundation to a tip, oldest first; lone papers left out. */
 function allPaths(dag: LineageDag): number[][] {
   const paths: number[][] = [];
@@ -186,7 +192,7 @@ function allPaths(dag: LineageDag): number[][] {
     if (cited.length === 0 && path.length > 1) paths.push(path);
     for (const v of cited) extend([v, ...path]);
   };
-  for (let u = 0; u < dag.paperCount; u++) if (rowLength(dag.citations, u) === 0) extend([u]);
+  for (let u = 0; u < dag.paperCount; u++) if (!isCited(dag, u)) extend([u]);
   return paths;
 }
 
@@ -216,11 +222,6 @@ describe('main paths', () => {
           expect(through).toContainEqual(path.papers);
           expect(plain(path.weight)).toBe(Math.max(...through.map(weightOf)));
         }
-        for (const direction of ['forward', 'backward'] as const) {
-          const local = localMainPath(dag, counts, direction).papers;
-          if (paths.length > 0) expect(paths).toContainEqual(local);
-        }
-        for (const { path } of keyRoutes(dag, counts, 4, 'local')) expect(paths).toContainEqual(path.papers);
       }),
       { numRuns: 300 },
     );
@@ -242,20 +243,6 @@ describe('main paths', () => {
       ),
       { numRuns: 200 },
     );
-  });
-
-  it('by local steps take the heaviest next citation, whatever follows', () => {
-    // From 0 the step to 1 is heavier than the step to 2.
-    const { dag, place } = dagOfFlow([
-      [0, 1],
-      [0, 2],
-      [1, 3],
-      [1, 4],
-      [2, 5],
-    ]);
-    const counts = searchPathCounts(dag, 'spc');
-    expect(localMainPath(dag, counts, 'forward').papers).toEqual([0, 1, 3].map(place));
-    expect(localMainPath(dag, counts, 'backward').papers).toEqual([0, 1, 3].map(place));
   });
 
   it('run through a graph whose counts pass the range of a double', () => {
@@ -319,11 +306,11 @@ describeCorpus('published main path figures', (path) => {
     const counts = searchPathCounts(dag, 'spc');
     expect(log10Of(counts.total)).toBeCloseTo(oracle.log10TotalPaths, 8);
     const [heaviest] = heaviestCitations(dag, counts, 1);
-    expect([heaviest!.citing, heaviest!.cited].map((u) => Number(graph.ids[u]))).toEqual(oracle.maxSPCedge);
+    expect([heaviest!.citing, heaviest!.cited].map((u) => Number(graph.ids.at(u)))).toEqual(oracle.maxSPCedge);
     expect(log10Of(heaviest!.weight)).toBeCloseTo(Math.log10(Number(oracle.maxSPC)), 6);
     const main = globalMainPath(dag, counts);
     expect(log10Of(main.weight)).toBeCloseTo(Math.log10(Number(oracle.globalMainPathWeight)), 6);
-    const newestFirst = main.papers.map((u) => Number(graph.ids[u])).reverse();
+    const newestFirst = main.papers.map((u) => Number(graph.ids.at(u))).reverse();
     expect(newestFirst).toEqual(oracle.globalMainPath);
   });
 });

@@ -1,19 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lineageBetween, papersBetween } from '../../../../graph/lineage/between.ts';
+import { Chains, papersBetween } from '../../../../graph/lineage/between.ts';
 import { type LineageDag, lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { type MainPathOptions, mainPaths, mainPathVariants } from '../../../../graph/lineage/main-paths.ts';
+import { mainPaths } from '../../../../graph/lineage/main-paths.ts';
 import { longestPath } from '../../../../graph/lineage/ranked-paths.ts';
-import { type SearchPathMethod, searchPathCounts } from '../../../../graph/lineage/search-path-count.ts';
+import type { SearchPathMethod } from '../../../../graph/lineage/search-path-count.ts';
+import { atOnce } from '../../../../graph/lineage/steps.ts';
 import { chain, diamond, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 
-const pathsOf = (dag: LineageDag, options: MainPathOptions, method: SearchPathMethod = 'spc') =>
-  mainPaths(dag, searchPathCounts(dag, method), options);
+const pathsOf = (dag: LineageDag, routes: number, method: SearchPathMethod = 'spc') =>
+  atOnce(mainPaths(dag, method, routes));
 
 describe('main paths of a graph', () => {
   it('come with the share of all search paths that run through each citation', () => {
-    const found = pathsOf(lineageDag(draw(diamond).graph), { variant: 'global' });
-    expect(found.routes).toEqual([{ key: undefined, papers: [0, 1, 3] }]);
+    const found = pathsOf(lineageDag(draw(diamond).graph), 1);
+    expect(found.main).toEqual([0, 1, 3]);
     expect(found.citations).toEqual([
       { citing: 1, cited: 0, share: 0.5 },
       { citing: 3, cited: 1, share: 0.5 },
@@ -22,24 +23,22 @@ describe('main paths of a graph', () => {
   });
 
   it('name the citation that each key route was grown from, and give each route once', () => {
-    const { routes, papers } = pathsOf(lineageDag(draw(diamond).graph), { keyRoutes: 4 });
+    const { routes, critical } = pathsOf(lineageDag(draw(diamond).graph), 4);
     expect(routes).toEqual([
       { key: { citing: 1, cited: 0, share: 0.5 }, papers: [0, 1, 3] },
       { key: { citing: 2, cited: 0, share: 0.5 }, papers: [0, 2, 3] },
     ]);
-    expect(papers).toEqual([0, 1, 2, 3]);
+    expect(critical).toEqual({ length: 2, papers: [0, 1, 2, 3] });
   });
 
   it('of a graph without citations are none', () => {
     const { graph } = draw({ papers: { a: 2000, b: 2001 }, citations: [] });
-    for (const variant of mainPathVariants) expect(pathsOf(lineageDag(graph), { variant }).routes).toEqual([]);
+    expect(pathsOf(lineageDag(graph), 10)).toMatchObject({ main: [], routes: [], critical: { papers: [] } });
   });
 
   it('among some papers ignore all others', () => {
     const { graph } = draw(chain(9));
-    expect(pathsOf(lineageAmong(graph, [2, 3, 4, 7, 8]), { variant: 'global' }).routes).toEqual([
-      { key: undefined, papers: [2, 3, 4] },
-    ]);
+    expect(pathsOf(lineageAmong(graph, [2, 3, 4, 7, 8]), 1).main).toEqual([2, 3, 4]);
   });
 
   it('between two papers begin and end with them and stay among what lies between', () => {
@@ -48,18 +47,17 @@ describe('main paths of a graph', () => {
         randomDrawing({ maxPapers: 14, density: 4 }),
         fc.nat(),
         fc.nat(),
-        fc.constantFrom(...mainPathVariants),
         fc.constantFrom('spc', 'splc', 'spnp'),
-        (drawing, a, b, variant, method) => {
+        (drawing, a, b, method) => {
           const { graph } = draw(drawing);
           const newer = a % graph.paperCount;
           const older = b % graph.paperCount;
-          const dag = lineageBetween(graph, newer, older);
-          const { routes } = pathsOf(dag, { variant }, method);
+          const dag = lineageAmong(graph, papersBetween(graph, newer, older));
+          const { main, routes } = pathsOf(dag, 10, method);
           const between = new Set(papersBetween(graph, newer, older));
-          expect(routes.length > 0).toBe(longestPath(dag).length > 1);
+          expect(routes.length > 0).toBe(longestPath(new Chains(graph, newer, older)).length > 1);
           const references = referenceSets(graph, 'lineage');
-          for (const { papers } of routes) {
+          for (const { papers } of routes.length === 0 ? [] : [...routes, { papers: main }]) {
             expect([papers[0], papers.at(-1)]).toEqual([older, newer]);
             papers.slice(1).forEach((citing, i) => {
               expect(references[citing]!.has(papers[i]!)).toBe(true);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lineageBetween, papersBetween } from '../../../../graph/lineage/between.ts';
+import { Chains, papersBetween } from '../../../../graph/lineage/between.ts';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { connectors } from '../../../../graph/lineage/connectors.ts';
@@ -104,9 +104,9 @@ describe('ranked paths', () => {
         fc.integer({ min: 1, max: 12 }),
         ({ graph, from, to }, k) => {
           const all = allPaths(graph, from, to);
-          expect(kShortestPaths(lineageBetween(graph, from, to), k)).toEqual(all.slice(0, k));
+          expect(kShortestPaths(new Chains(graph, from, to), k)).toEqual(all.slice(0, k));
           const longest = all.filter((path) => path.length === all.at(-1)!.length);
-          expect(longestPath(lineageBetween(graph, from, to))).toEqual(
+          expect(longestPath(new Chains(graph, from, to))).toEqual(
             longest.length === 0 ? [] : longest.sort(byLengthThenNumbers)[0],
           );
           expect([...papersBetween(graph, from, to)]).toEqual([...new Set(all.flat())].sort((a, b) => a - b));
@@ -135,10 +135,10 @@ describe('connectors', () => {
 
   it('share the ways of the shortest length or one more, on random graphs', () => {
     fc.assert(
-      fc.property(randomPair({ maxPapers: 9, density: 2 }), fc.constantFrom('lineage', 'all'), (pair, within) => {
+      fc.property(randomPair({ maxPapers: 9, density: 2 }), (pair) => {
         const { graph, from, to } = pair;
-        const ways = from === to ? [] : undirectedPaths(graph, from, to, within);
-        const found = connectors(graph, from, to, { within, limit: 100 });
+        const ways = from === to ? [] : undirectedPaths(graph, from, to);
+        const found = connectors(graph, from, to, { limit: 100 });
         if (from !== to && ways.length === 0) {
           expect(found).toBeUndefined();
           return;
@@ -160,8 +160,8 @@ describe('connectors', () => {
   });
 });
 
-function undirectedPaths(graph: CitationGraph, from: number, to: number, within: 'lineage' | 'all'): number[][] {
-  const references = referenceSets(graph, within);
+function undirectedPaths(graph: CitationGraph, from: number, to: number): number[][] {
+  const references = referenceSets(graph, 'lineage');
   const near = references.map(
     (cited, u) => new Set([...cited, ...references.flatMap((row, v) => (row.has(u) ? [v] : []))]),
   );
@@ -187,7 +187,7 @@ interface PairOracle {
 describeCorpus('paths in hep-th', (path) => {
   it('between 100 pairs are as long and as many as igraph says', () => {
     const { graph } = buildGraph(networkRows(readHepth(path())), { timePolicy: 'off' });
-    const numbers = new Map(graph.ids.map((id, number) => [Number(id), number]));
+    const numbers = new Map([...graph.ids].map((id, number) => [Number(id), number]));
     const { shortestOut } = readOracle<PairOracle>(path(), 'hepth-reach');
     expect(shortestOut).toHaveLength(100);
     for (const { s, t, d, nShortest } of shortestOut) {
@@ -210,8 +210,8 @@ describeCorpus('paths in hep-th', (path) => {
     };
     for (let i = 0; i < 40; i++) {
       const from = next();
-      const { papers, depths } = traverse(graph, [from], 'ancestors');
-      const steps = new Map(Array.from(papers, (paper, k) => [paper, depths[k]!]));
+      const { papers, depthOf } = traverse(graph, [from], 'ancestors');
+      const steps = new Map(Array.from(papers, (paper) => [paper, depthOf(paper)]));
       steps.set(from, 0);
       for (let j = 0; j < 50; j++) {
         const to = next();

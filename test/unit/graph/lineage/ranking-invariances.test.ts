@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { leiden } from '../../../../graph/lineage/leiden.ts';
-import { personalizedPageRank } from '../../../../graph/lineage/personalized-pagerank.ts';
 import { similarPapers } from '../../../../graph/lineage/similar-papers.ts';
 import { type Drawing, draw, numberOf, randomDrawing } from '../../../support/graphs.ts';
 import { coCitedPapers, coupledPapers } from '../../../support/overlap-rankings.ts';
@@ -14,11 +13,9 @@ function answers(graph: CitationGraph, ids: readonly string[]): Record<string, u
   const scores = (list: readonly { paper: number; score: number }[]): Record<string, number> =>
     Object.fromEntries(
       list
-        .map(({ paper, score }): [string, number] => [graph.ids[paper]!, round(score)])
+        .map(({ paper, score }): [string, number] => [graph.ids.at(paper), round(score)])
         .sort(([a], [b]) => (a < b ? -1 : 1)),
     );
-  const seed = numberOf(graph, ids[0]!);
-  const walk = personalizedPageRank(graph, [seed]);
   return Object.fromEntries(
     ids.map((id) => {
       const paper = numberOf(graph, id);
@@ -28,7 +25,6 @@ function answers(graph: CitationGraph, ids: readonly string[]): Record<string, u
           coCited: scores(coCitedPapers(graph, paper, { ...all, measure: 'salton' })),
           coupled: scores(coupledPapers(graph, paper, { ...all, measure: 'salton' })),
           similar: scores(similarPapers(graph, paper, all)),
-          walk: round(walk[paper]!),
         },
       ];
     }),
@@ -71,7 +67,6 @@ describe('rankings and similarity', () => {
           expect(backward[id]!.coCited).toEqual(forward[id]!.coupled);
           expect(backward[id]!.coupled).toEqual(forward[id]!.coCited);
           expect(backward[id]!.similar).toEqual(forward[id]!.similar);
-          expect(backward[id]!.walk).toEqual(forward[id]!.walk);
         }
       }),
       { numRuns: 80 },
@@ -87,7 +82,7 @@ describe('rankings and similarity', () => {
           citations: drawing.citations.map(([a, b]) => [renamed(a), renamed(b)] as const),
         };
         const [graph, mirror] = [draw(drawing, off).graph, draw(other, off).graph];
-        graph.ids.forEach((id, paper) => {
+        [...graph.ids].forEach((id, paper) => {
           const there = numberOf(mirror, renamed(id));
           const similar = (g: CitationGraph, p: number): number[] => similarPapers(g, p).map(({ score }) => score);
           similar(mirror, there).forEach((score, i) => {

@@ -18,9 +18,9 @@ const drawing = {
   ],
 } as const;
 const { graph } = draw(drawing);
-const walk = traverse(graph, [graph.ids.indexOf('root')], 'descendants');
+const walk = traverse(graph, [graph.ids.numberOf('root')!], 'descendants');
 const names = (options: Parameters<typeof shownPapers>[2]): string[] =>
-  shownPapers(graph, walk, options).papers.map(({ paper }) => graph.ids[paper]!);
+  shownPapers(graph, walk, options).papers.map(({ paper }) => graph.ids.at(paper));
 
 describe('shown papers', () => {
   it('come by depth, then year with unknown ones last, then id', () => {
@@ -52,7 +52,7 @@ describe('shown papers', () => {
           (a, b) =>
             a.depth - b.depth ||
             cited(b.paper) - cited(a.paper) ||
-            (built.ids[a.paper]! < built.ids[b.paper]! ? -1 : 1),
+            (built.ids.at(a.paper) < built.ids.at(b.paper) ? -1 : 1),
         );
         const kept = shownPapers(built, found, { limit }).papers;
         expect(new Set(kept.map(({ paper }) => paper))).toEqual(

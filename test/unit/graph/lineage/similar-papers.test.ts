@@ -8,9 +8,9 @@ import { draw, numberOf, randomDrawing, referenceSets } from '../../../support/g
 import { networkRows, readHepth, readOracle } from '../../../support/hepth.ts';
 import { coCitedPapers, coupledPapers } from '../../../support/overlap-rankings.ts';
 
-/** Both overlaps of each pair, by definition, from citations made by papers below `visible`. */
-function overlaps(graph: CitationGraph, a: number, b: number, visible: number) {
-  const references = referenceSets(graph, 'all').map((set, u) => (u < visible ? set : new Set<number>()));
+/** Both overlaps of each pair, by definition. */
+function overlaps(graph: CitationGraph, a: number, b: number) {
+  const references = referenceSets(graph, 'all');
   const citing = (p: number): number[] => references.flatMap((set, u) => (set.has(p) ? [u] : []));
   const common = <T>(x: Iterable<T>, y: Iterable<T>): number => [...x].filter((e) => new Set(y).has(e)).length;
   return {
@@ -20,21 +20,20 @@ function overlaps(graph: CitationGraph, a: number, b: number, visible: number) {
   };
 }
 
-const anyPaper = fc.tuple(randomDrawing({ maxPapers: 12, density: 5 }), fc.nat(), fc.nat());
+const anyPaper = fc.tuple(randomDrawing({ maxPapers: 12, density: 5 }), fc.nat());
 
 describe('co-citation and bibliographic coupling', () => {
-  it('count what the definition counts, at any moment', () => {
+  it('count what the definition counts', () => {
     fc.assert(
-      fc.property(anyPaper, ([drawing, pick, moment]) => {
+      fc.property(anyPaper, ([drawing, pick]) => {
         const { graph } = draw(drawing);
         const n = graph.paperCount;
         const paper = pick % n;
-        const visible = paper + 1 + (moment % (n - paper));
-        const coCited = new Map(coCitedPapers(graph, paper, { visible, limit: n }).map((p) => [p.paper, p.score]));
-        const coupled = new Map(coupledPapers(graph, paper, { visible, limit: n }).map((p) => [p.paper, p.score]));
+        const coCited = new Map(coCitedPapers(graph, paper, { limit: n }).map((p) => [p.paper, p.score]));
+        const coupled = new Map(coupledPapers(graph, paper, { limit: n }).map((p) => [p.paper, p.score]));
         for (let other = 0; other < n; other++) {
           if (other === paper) continue;
-          const expected = overlaps(graph, paper, other, visible);
+          const expected = overlaps(graph, paper, other);
           expect(coCited.get(other) ?? 0).toBe(expected.coCitations);
           expect(coupled.get(other) ?? 0).toBe(expected.shared);
         }
@@ -48,15 +47,14 @@ describe('co-citation and bibliographic coupling', () => {
 describe('similarPapers', () => {
   it('is the mean of the two cosines, for papers with at least two papers in common', () => {
     fc.assert(
-      fc.property(anyPaper, ([drawing, pick, moment]) => {
+      fc.property(anyPaper, ([drawing, pick]) => {
         const { graph } = draw(drawing);
         const n = graph.paperCount;
         const paper = pick % n;
-        const visible = paper + 1 + (moment % (n - paper));
-        const found = new Map(similarPapers(graph, paper, { visible, limit: n }).map((p) => [p.paper, p]));
+        const found = new Map(similarPapers(graph, paper, { limit: n }).map((p) => [p.paper, p]));
         for (let other = 0; other < n; other++) {
-          const { coCitations, shared, sizes } = overlaps(graph, paper, other, visible);
-          if (other === paper || other >= visible || coCitations + shared < 2) {
+          const { coCitations, shared, sizes } = overlaps(graph, paper, other);
+          if (other === paper || coCitations + shared < 2) {
             expect(found.has(other)).toBe(false);
             continue;
           }
@@ -65,7 +63,7 @@ describe('similarPapers', () => {
           const expected = (cosine(coCitations, sizes[0], sizes[1]) + cosine(shared, sizes[2], sizes[3])) / 2;
           expect(found.get(other)!.score).toBeCloseTo(expected, 12);
           expect(found.get(other)).toMatchObject({ coCitations, sharedReferences: shared });
-          expect(similarity(graph, paper, other, visible)).toBeCloseTo(expected, 12);
+          expect(similarity(graph, paper, other)).toBeCloseTo(expected, 12);
         }
       }),
       { numRuns: 200 },
@@ -81,14 +79,14 @@ describe('similarPapers', () => {
     const own = ['t1', 't2'].flatMap((t) => [[t, 'o000'] as const, [t, 'o007'] as const]);
     const cited = draw({ papers, citations: [...surveys, ...own] }).graph;
     const similar = similarPapers(cited, numberOf(cited, 'o000'), { limit: 1000 });
-    expect(similar.map(({ paper }) => cited.ids[paper])).toEqual(['o007']);
+    expect(similar.map(({ paper }) => cited.ids.at(paper))).toEqual(['o007']);
   });
 });
 
 describeCorpus('co-citation and coupling on hep-th', (path) => {
   it('agree with scipy and igraph on the 20 nearest of ten hubs each', () => {
     const { graph } = buildGraph(networkRows(readHepth(path())));
-    const numbers = new Map(graph.ids.map((id, number) => [Number(id), number]));
+    const numbers = new Map([...graph.ids].map((id, number) => [Number(id), number]));
     type Lists = Record<string, [number, number][]>;
     const oracle = readOracle<{ cocitation: Lists; cocitationSalton: Lists; bibcoupling: Lists }>(
       path(),
@@ -97,7 +95,7 @@ describeCorpus('co-citation and coupling on hep-th', (path) => {
     const check = (lists: Lists, method: typeof coCitedPapers, measure: 'count' | 'salton'): void => {
       for (const [hub, expected] of Object.entries(lists)) {
         const found = method(graph, numbers.get(Number(hub))!, { measure, limit: 40 });
-        const scores = new Map(found.map(({ paper, score }) => [Number(graph.ids[paper]), score]));
+        const scores = new Map(found.map(({ paper, score }) => [Number(graph.ids.at(paper)), score]));
         expected.forEach(([index, score], place) => {
           expect(found[place]!.score).toBeCloseTo(score, 9); // order of ties differs: by index there, by age here
           expect(scores.get(index)).toBeCloseTo(score, 9);

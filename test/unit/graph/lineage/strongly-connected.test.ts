@@ -95,7 +95,7 @@ describeCorpus('published figures', (path) => {
     expect(count).toBe(stats.sccCount);
     expect(histogram(sizes)).toEqual(stats.sccSizeHistogram);
     const giant = sizes.indexOf(7464);
-    const componentById = new Map(graph.ids.map((id, u) => [Number(id), componentOf[u]]));
+    const componentById = new Map([...graph.ids].map((id, u) => [Number(id), componentOf[u]]));
     const inGiant = (id: number): boolean => componentById.get(id) === giant;
     const inside = network.citations.filter(([citing, cited]) => inGiant(citing) && inGiant(cited));
     expect(inside).toHaveLength(116_268);
@@ -108,7 +108,7 @@ describeCorpus('published figures', (path) => {
     expect(Math.max(...citations)).toBe(stats.maxIn);
     expect(Math.max(...rowLengths(graph.referenceOffsets))).toBe(stats.maxOut);
     for (const [id, degree] of stats.topIn) {
-      expect(citations[graph.ids.indexOf(String(id).padStart(5, '0'))]).toBe(degree);
+      expect(citations[[...graph.ids].indexOf(String(id).padStart(5, '0'))]).toBe(degree);
     }
   });
 

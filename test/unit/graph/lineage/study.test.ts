@@ -41,20 +41,20 @@ function factsOf(
   strength = consensusStrength(graph),
 ): PaperFacts {
   const at = (id: string) => numberOf(graph, id);
-  const titles = wordIndex(titleWords(graph.ids));
+  const titles = titleWords([...graph.ids]);
   const authorOf = (id: string) => (id.startsWith('agreement') ? [0] : []);
   const offsets = new Uint32Array(graph.paperCount + 1);
-  graph.ids.forEach((id, paper) => {
+  [...graph.ids].forEach((id, paper) => {
     offsets[paper + 1] = offsets[paper]! + authorOf(id).length;
   });
   return {
     titles,
-    contents: titles,
-    explains: new Set(graph.ids.includes('agreement simple') ? [at('agreement simple')] : []),
-    surveys: new Set(graph.ids.includes('survey') ? [at('survey')] : []),
-    authors: { offsets, targets: Uint32Array.from(graph.ids.flatMap(authorOf)) },
+    contents: wordIndex(titles),
+    explains: new Set([...graph.ids].includes('agreement simple') ? [at('agreement simple')] : []),
+    surveys: new Set([...graph.ids].includes('survey') ? [at('survey')] : []),
+    authors: { offsets, targets: Uint32Array.from([...graph.ids].flatMap(authorOf)) },
     notes: new Map(Object.entries(notes).map(([id, each]) => [at(id), each])),
-    topics: nameIndexOf(graph.ids.map((id) => notes[id]?.topics ?? [])),
+    topics: nameIndexOf([...graph.ids].map((id) => notes[id]?.topics ?? [])),
     strength,
     isReadable: Uint8Array.from(graph.ids, (id) => (id === 'web' ? 0 : 1)),
   };
@@ -72,7 +72,7 @@ describe('what to read before a paper', () => {
     beforePaper(graph, factsOf(graph, notes), raft, {
       limit: 8,
       known: new Set(known.map((id) => numberOf(graph, id))),
-    }).map(({ paper }) => graph.ids[paper]);
+    }).map(({ paper }) => graph.ids.at(paper));
 
   it('begins with what it takes most from, and has no web page, no younger paper and not itself', () => {
     const found = names({});
@@ -85,7 +85,7 @@ describe('what to read before a paper', () => {
     expect(names(hardAndEasy)[0]).toBe('agreement simple');
     expect(names(hardAndEasy)).not.toContain('agreement');
     const [first] = beforePaper(graph, factsOf(graph, hardAndEasy), raft, { limit: 8 });
-    expect(graph.ids[first!.insteadOf!]).toBe('agreement');
+    expect(graph.ids.at(first!.insteadOf!)).toBe('agreement');
   });
 
   it('leaves out what the reader knows, and what only that needed', () => {
@@ -103,7 +103,7 @@ describe('what to read of a topic', () => {
       [numberOf(graph, 'raft'), 1],
     ]);
     const [first] = ofTopic(graph, factsOf(graph), members, { limit: 3 });
-    expect(graph.ids[first!.paper]).toBe('raft');
+    expect(graph.ids.at(first!.paper)).toBe('raft');
   });
 });
 
@@ -128,7 +128,7 @@ describe('what belongs to every plan of a topic', () => {
     ofTopic(graph, factsOf(graph, {}, new CitationStrength(graph)), new Map([...members, [at('root'), 0.4]]), {
       limit: 4,
       ...options,
-    }).map(({ paper }) => graph.ids[paper]);
+    }).map(({ paper }) => graph.ids.at(paper));
 
   it('is its overview, which nobody cites, and the foundation that most of its papers cite', () => {
     expect(chosen()).toEqual(expect.arrayContaining(['survey', 'root']));
@@ -169,7 +169,7 @@ describe('a paper that the goal only compares itself with', () => {
   it('may be read after it', () => {
     const notes: Readonly<Record<string, ReaderNotes>> = { goal: { level: 1 }, rival: { level: 3 } };
     const order = studyOrder(graph, factsOf(graph, notes, strength), [at('goal'), at('rival')]);
-    expect(order.map((paper) => graph.ids[paper])).toEqual(['goal', 'rival']);
+    expect(order.map((paper) => graph.ids.at(paper))).toEqual(['goal', 'rival']);
   });
 });
 
@@ -177,8 +177,8 @@ describe('the order of a plan', () => {
   it('has every paper after those of the plan that it cites, and cuts it into whole stages', () => {
     const { graph } = draw(consensus);
     const facts = factsOf(graph);
-    const order = studyOrder(graph, facts, [...graph.ids.keys()]);
-    expect([...order].sort((a, b) => a - b)).toEqual([...graph.ids.keys()]);
+    const order = studyOrder(graph, facts, [...Array(graph.paperCount).keys()]);
+    expect([...order].sort((a, b) => a - b)).toEqual([...Array(graph.paperCount).keys()]);
     for (const [citing, cited] of consensus.citations) {
       expect(order.indexOf(numberOf(graph, cited))).toBeLessThan(order.indexOf(numberOf(graph, citing)));
     }
@@ -193,8 +193,8 @@ describe('the tree of a plan', () => {
   const numbers = (...ids: string[]) => ids.map((id) => numberOf(graph, id));
   const treeOf = (planned: readonly number[], familiar: readonly number[] = []) => {
     const { basis, origins } = planTree(graph, factsOf(graph), planned, new Set(familiar));
-    const named = [...origins].map(([paper, { parent }]) => [graph.ids[paper], graph.ids[parent]]);
-    return { basis: basis.map((paper) => graph.ids[paper]), origins: Object.fromEntries(named) };
+    const named = [...origins].map(([paper, { parent }]) => [graph.ids.at(paper), graph.ids.at(parent)]);
+    return { basis: basis.map((paper) => graph.ids.at(paper)), origins: Object.fromEntries(named) };
   };
 
   it('has a paper that the plan leaves out and several of its papers come from', () => {

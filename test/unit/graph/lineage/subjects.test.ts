@@ -21,15 +21,15 @@ function rings(groups: number, size: number) {
     };
   });
   const { graph } = buildGraph(rows);
-  const groupOf = (paper: number) => Math.floor(Number(graph.ids[paper]) / size);
+  const groupOf = (paper: number) => Math.floor(Number(graph.ids.at(paper)) / size);
   return { graph, groupOf };
 }
 
 describe('subjects', () => {
   it('are the groups that cite one another, numbered by size', () => {
     const { graph, groupOf } = rings(4, 12);
-    const titles = titleWords(graph.ids.map((_, paper) => `subject${groupOf(paper)} number${paper}`));
-    const papers = [...graph.ids.keys()];
+    const titles = titleWords([...graph.ids].map((_, paper) => `subject${groupOf(paper)} number${paper}`));
+    const papers = [...Array(graph.paperCount).keys()];
     const { clusterOf, clusterCount, sizes } = subjectsAmong(
       graph,
       { titles, topics: nameIndexOf([], graph.paperCount) },
@@ -48,9 +48,9 @@ describe('subjects', () => {
         ...{ handle, id: String(handle).padStart(2, '0'), year: 2000, publishedOn: null, stub: false, references: [] },
       })),
     ).graph;
-    const topics = nameIndexOf(alone.ids.map((_, paper) => [paper % 2 === 0 ? 'clocks' : 'logs']));
-    const titles = titleWords(alone.ids.map(() => null));
-    const { clusterOf } = subjectsAmong(alone, { titles, topics }, [...alone.ids.keys()]);
+    const topics = nameIndexOf([...alone.ids].map((_, paper) => [paper % 2 === 0 ? 'clocks' : 'logs']));
+    const titles = titleWords([...alone.ids].map(() => null));
+    const { clusterOf } = subjectsAmong(alone, { titles, topics }, [...Array(alone.paperCount).keys()]);
     expect(new Set(clusterOf.filter((_, paper) => paper % 2 === 0)).size).toBe(1);
     expect(clusterOf[0]).not.toBe(clusterOf[1]);
     expect(subjectsAmong(graph, { titles: titleWords([]), topics }, []).clusterCount).toBe(0);

@@ -27,8 +27,8 @@ const titleOf: Readonly<Record<string, string>> = {
   store2: 'Faster stores',
   store3: 'Store of stores',
 };
-const titles = wordIndex(titleWords(graph.ids.map((id) => titleOf[id]!)));
-const idsOf = (papers: readonly (readonly [number, number])[]) => papers.map(([paper]) => graph.ids[paper]);
+const titles = wordIndex(titleWords([...graph.ids].map((id) => titleOf[id]!)));
+const idsOf = (papers: readonly (readonly [number, number])[]) => papers.map(([paper]) => graph.ids.at(paper));
 
 describe('a topic given in words', () => {
   it('has the papers called so and those that they cite, and nothing of another subject', () => {
@@ -50,8 +50,8 @@ describe('a topic given in words', () => {
       ],
     }).graph;
     const name = (id: string) => (id.startsWith('hard') ? 'Challenges ahead' : `${id.replace(/\d/, '')} ${id}`);
-    const [first] = topicFromWords(mixed, wordIndex(titleWords(mixed.ids.map(name))), 'clock challenges');
-    expect(mixed.ids[first![0]]).toMatch(/^clock/);
+    const [first] = topicFromWords(mixed, wordIndex(titleWords([...mixed.ids].map(name))), 'clock challenges');
+    expect(mixed.ids.at(first![0])).toMatch(/^clock/);
   });
 
   it('is empty for words that no title has', () => {
@@ -75,7 +75,7 @@ describe('papers like several', () => {
     const given = ['clock1', 'clock2'].map((id) => [numberOf(graph, id), 1] as const);
     const found = similarToSeveral(graph, titles, given, 2);
     expect(
-      found.map(({ paper, coCitations, sharedReferences }) => [graph.ids[paper], coCitations, sharedReferences]),
+      found.map(({ paper, coCitations, sharedReferences }) => [graph.ids.at(paper), coCitations, sharedReferences]),
     ).toEqual([
       ['clock3', 0, 1],
       ['seminal', 1, 0],

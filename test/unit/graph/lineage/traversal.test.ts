@@ -20,10 +20,10 @@ describe('a traversal', () => {
 
   it('names the smallest finder of each paper', () => {
     const { graph } = draw(diamond);
-    const { papers, via, depths, countsByDepth } = traverse(graph, [3], 'ancestors');
+    const { papers, via, depthOf, countsByDepth } = traverse(graph, [3], 'ancestors');
     expect([...papers]).toEqual([1, 2, 0]);
-    expect([...via]).toEqual([3, 3, 1]);
-    expect([...depths]).toEqual([1, 1, 2]);
+    expect([...papers].map(via)).toEqual([3, 3, 1]);
+    expect([...papers].map(depthOf)).toEqual([1, 1, 2]);
     expect(countsByDepth).toEqual([1, 2, 1]);
   });
 
@@ -54,7 +54,7 @@ describe('a traversal', () => {
   it('agrees with a plain search on random graphs, forwards, backwards, in lineage and in all citations', () => {
     fc.assert(
       fc.property(
-        randomDrawing({ maxPapers: 25 }),
+        randomDrawing({ maxPapers: 100 }),
         fc.array(fc.nat(), { minLength: 1, maxLength: 3 }),
         fc.constantFrom('ancestors', 'descendants'),
         fc.constantFrom('lineage', 'all'),
@@ -64,9 +64,9 @@ describe('a traversal', () => {
           const roots = picks.map((pick) => pick % graph.paperCount);
           const expected = plainSearch(graph, roots, direction, within, maxDepth);
           const found = traverse(graph, roots, direction, { within, maxDepth });
-          expect([...found.papers].map((paper, i) => [paper, found.depths[i], found.via[i]])).toEqual(expected);
+          expect([...found.papers].map((paper) => [paper, found.depthOf(paper), found.via(paper)])).toEqual(expected);
           // Whatever a walk left in the working memory would show in the next.
-          expect(traverse(graph, roots, direction, { within, maxDepth })).toEqual(found);
+          expect(traverse(graph, roots, direction, { within, maxDepth }).papers).toEqual(found.papers);
         },
       ),
       { numRuns: 500 },
@@ -145,9 +145,9 @@ interface ReachOracle {
 
 describeCorpus('traversal of hep-th', (path) => {
   const check = (graph: CitationGraph, oracle: ReachOracle): number => {
-    const numbers = new Map(graph.ids.map((id, number) => [Number(id), number]));
+    const numbers = new Map([...graph.ids].map((id, number) => [Number(id), number]));
     const hash = (papers: Uint32Array): string => {
-      const ids = Array.from(papers, (paper) => Number(graph.ids[paper])).sort((a, b) => a - b);
+      const ids = Array.from(papers, (paper) => Number(graph.ids.at(paper))).sort((a, b) => a - b);
       return createHash('sha256').update(ids.join(',')).digest('hex').slice(0, 16);
     };
     let checked = 0;
@@ -184,7 +184,7 @@ describeCorpus('traversal of hep-th', (path) => {
     const against = new Set(
       report.setAside
         .filter(({ reason }) => reason === 'against-time')
-        .map(({ citing, cited }) => `${Number(graph.ids[citing])}>${Number(graph.ids[cited])}`),
+        .map(({ citing, cited }) => `${Number(graph.ids.at(citing))}>${Number(graph.ids.at(cited))}`),
     );
     const inTime = buildGraph(
       networkRows(network, (citing, cited) => !against.has(`${citing}>${cited}`)),

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareCodePoints } from '../../../../graph/store/neo4j/expansion.ts';
+import { compareCodePoints } from '../../../../graph/store/code-points.ts';
 
 const text = fc.string({
   unit: fc.constantFrom('a', 'b', 'é', '\u{d7ff}', '\u{e000}', '\u{ffff}', '\u{10000}', '\u{1f600}'),

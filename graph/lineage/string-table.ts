@@ -1,0 +1,117 @@
+/**
+ * Stores many short strings, such as ids and words, in typed arrays. They open from a snapshot without being parsed, and the
+ * garbage collector has nothing to visit.
+ */
+const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** Strings by number. */
+export class StringList {
+  /** All strings in UTF-8. */
+  readonly text: Uint8Array;
+  /** Where each string starts in `text`, and where the last one ends. */
+  readonly starts: Uint32Array;
+
+  constructor({ text, starts }: Pick<StringList, 'text' | 'starts'>) {
+    this.text = text;
+    this.starts = starts;
+  }
+
+  get length(): number {
+    return this.starts.length - 1;
+  }
+
+  /** @throws RangeError for a number that has no string */
+  at(number: number): string {
+    if (!(number >= 0 && number < this.length)) throw new RangeError(`There is no string ${number} of ${this.length}.`);
+    return decoder.decode(this.text.subarray(this.starts[number]!, this.starts[number + 1]!));
+  }
+
+  /** Compares two of the strings by code points. */
+  compare(a: number, b: number): number {
+    const { text, starts } = this;
+    const endOfA = starts[a + 1]!;
+    const endOfB = starts[b + 1]!;
+    let i = starts[a]!;
+    let j = starts[b]!;
+    for (; i < endOfA && j < endOfB; i++, j++) if (text[i] !== text[j]) return text[i]! - text[j]!;
+    return endOfA - i - (endOfB - j);
+  }
+
+  /** Copies the strings with these distinct numbers into a new list. The strings of `more` are numbered from `length` on. */
+  pick(numbers: Uint32Array, more: StringList = stringList([])): StringList {
+    const text = new Uint8Array(this.text.length + more.text.length);
+    const starts = new Uint32Array(numbers.length + 1);
+    for (let at = 0; at < numbers.length; ) {
+      const list = numbers[at]! < this.length ? this : more;
+      const base = list === this ? 0 : this.length;
+      const from = list.starts[numbers[at]! - base]!;
+      const to = starts[at]!;
+      // Copy consecutive strings in one piece: after a change, nearly all are.
+      let next = numbers[at]! - base;
+      while (next < list.length && numbers[at] === base + next) starts[++at] = to + list.starts[++next]! - from;
+      text.set(list.text.subarray(from, list.starts[next]!), to);
+    }
+    return new StringList({ text: text.subarray(0, starts[numbers.length]!), starts });
+  }
+
+  *[Symbol.iterator](): Iterator<string> {
+    for (let number = 0; number < this.length; number++) yield this.at(number);
+  }
+}
+
+export function stringList(strings: readonly string[]): StringList {
+  const starts = new Uint32Array(strings.length + 1);
+  strings.forEach((string, number) => {
+    starts[number + 1] = starts[number]! + (/[^ -~]/.test(string) ? encoder.encode(string) : string).length;
+  });
+  // Replace half pairs first: two of them could form one character across the border of two strings.
+  const joined = strings.map((string) => string.replace(/\p{Surrogate}/gu, '\ufffd')).join('');
+  return new StringList({ text: encoder.encode(joined), starts });
+}
+
+/** Distinct strings by number, and the number of each string. */
+export class StringTable extends StringList {
+  /** A hash table with linear probing. Each slot holds a number plus one, or 0 if it is free. */
+  readonly slots: Uint32Array;
+
+  constructor(list: Pick<StringList, 'text' | 'starts'>, slots = slotsFor(list)) {
+    super(list);
+    this.slots = slots;
+  }
+
+  numberOf(string: string): number | undefined {
+    const { text, starts, slots } = this;
+    const bytes = encoder.encode(string);
+    for (
+      let slot = hashOf(bytes, 0, bytes.length) % slots.length;
+      slots[slot] !== 0;
+      slot = (slot + 1) % slots.length
+    ) {
+      const number = slots[slot]! - 1;
+      const start = starts[number]!;
+      if (starts[number + 1]! - start !== bytes.length) continue;
+      let same = 0;
+      while (same < bytes.length && text[start + same] === bytes[same]) same++;
+      if (same === bytes.length) return number;
+    }
+    return undefined;
+  }
+}
+
+function slotsFor({ text, starts }: Pick<StringList, 'text' | 'starts'>): Uint32Array {
+  const slots = new Uint32Array(Math.ceil(1.5 * starts.length));
+  for (let number = 0; number < starts.length - 1; number++) {
+    let slot = hashOf(text, starts[number]!, starts[number + 1]!) % slots.length;
+    while (slots[slot] !== 0) slot = slot + 1 === slots.length ? 0 : slot + 1;
+    slots[slot] = number + 1;
+  }
+  return slots;
+}
+
+/** FNV-1a, folded to 30 bits so that it stays a small integer. */
+function hashOf(bytes: Uint8Array, start: number, end: number): number {
+  let hash = 0x811c9dc5 | 0;
+  for (let at = start; at < end; at++) hash = Math.imul(hash ^ bytes[at]!, 0x01000193);
+  return (hash ^ (hash >>> 15)) & 0x3fffffff;
+}
