@@ -19,7 +19,7 @@ export interface SnapshotFile {
 }
 
 /** Raise this with each change to the shape of `HeldGraph`. */
-const format = 5;
+const format = 6;
 /** Temporary files older than this were left by a killed process. */
 const abandonedMs = 3_600_000;
 

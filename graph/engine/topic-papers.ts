@@ -22,7 +22,7 @@ const leastTypical = 0.3;
 
 /** Topics of the last questions: what a name means is asked before each question about it. */
 const remembered = new WeakMap<PaperFacts, Map<string, ReadonlyMap<number, number>>>();
-const mostRemembered = 100;
+export const mostRemembered = 100;
 
 /** Weights up to 1 by paper number; empty when nothing is known under these words. */
 export function topicPapers(

@@ -69,62 +69,57 @@ function listBetween(rows: WalkRows, newer: number, older: number, marks: Uint8A
   return count;
 }
 
-/** The lengths of all chains of citations from a newer paper down to an older one. */
-export class Chains {
+/** All chains of citations from a newer paper down to an older one. */
+export interface Chains {
   readonly newer: number;
   readonly older: number;
-  readonly #rows: WalkRows;
-  /** For each paper from the older one on, side by side: `far` minus its shortest chain, and its longest plus 1. Both 0 without one. */
-  readonly #lengths: Int32Array;
-
-  /** @throws StemmaError `bad-input` for a number that is no paper */
-  constructor(graph: CitationGraph, newer: number, older: number) {
-    this.newer = newer;
-    this.older = older;
-    this.#rows = walkRows(graph, 'references', 'lineage');
-    this.#lengths =
-      amongAncestors(graph, newer, older, (rows, { seen }) => lengthsOfChains(rows, newer, older, seen)) ??
-      new Int32Array();
-  }
-
-  get exist(): boolean {
-    return this.#lengths.length > 0;
-  }
-
   /** The references of a paper through which a chain goes on, ascending. */
-  stepsFrom(paper: number): Uint32Array {
-    return rowOf(this.#rows, paper).filter((cited) => cited >= this.older && this.longestFrom(cited) >= 0);
-  }
+  stepsFrom(paper: number): Uint32Array;
+  /** Citations on the shortest chain from a paper between the two. */
+  shortestFrom(paper: number): number;
+  longestFrom(paper: number): number;
+}
 
-  shortestFrom(paper: number): number {
-    return far - this.#lengths[2 * (paper - this.older)]!;
-  }
-
-  longestFrom(paper: number): number {
-    return this.#lengths[2 * (paper - this.older) + 1]! - 1;
-  }
+/**
+ * Lets `read` look at the chains, and takes their memory back afterwards. Returns undefined if there is no chain.
+ * @throws StemmaError `bad-input` for a number that is no paper
+ */
+export function withChains<T>(
+  graph: CitationGraph,
+  newer: number,
+  older: number,
+  read: (chains: Chains) => T,
+): T | undefined {
+  return amongAncestors(graph, newer, older, (rows, { seen, pairs: lengths }) => {
+    measureChains(rows, newer, older, seen, lengths);
+    return read({
+      newer,
+      older,
+      stepsFrom: (paper) => rowOf(rows, paper).filter((cited) => cited >= older && lengths[2 * cited]! > 0),
+      shortestFrom: (paper) => far - lengths[2 * paper]!,
+      longestFrom: (paper) => lengths[2 * paper + 1]! - 1,
+    });
+  });
 }
 
 /** Longer than any chain. */
 const far = 2 ** 29;
 
-function lengthsOfChains(rows: WalkRows, newer: number, older: number, marks: Uint8Array): Int32Array {
+/** Writes for each marked paper, side by side, `far` minus its shortest chain and its longest chain plus 1; both 0 if it has none. */
+function measureChains(rows: WalkRows, newer: number, older: number, marks: Uint8Array, lengths: Int32Array): void {
   const { offsets, targets } = rows;
-  const lengths = new Int32Array(2 * (newer - older + 1));
-  lengths.set([far, 1]);
+  lengths.set([far, 1], 2 * older);
   for (let u = older + 1; u <= newer; u++) {
     if (marks[u] === 0) continue;
     const start = offsets[u]!;
     let nearest = 0;
     let longest = 0;
     for (let e = rowEnd(rows, u) - 1; e >= start && targets[e]! >= older; e--) {
-      const at = (targets[e]! - older) << 1;
+      const at = targets[e]! << 1;
       nearest = larger(nearest, lengths[at]!);
       longest = larger(longest, lengths[at + 1]!);
     }
-    if (longest === 0) continue;
-    lengths[2 * (u - older)] = nearest - 1;
-    lengths[2 * (u - older) + 1] = longest + 1;
+    lengths[2 * u] = longest === 0 ? 0 : nearest - 1;
+    lengths[2 * u + 1] = longest === 0 ? 0 : longest + 1;
   }
-  return lengths;
 }

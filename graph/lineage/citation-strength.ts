@@ -124,9 +124,14 @@ export class CitationStrength {
     return at < 0 ? undefined : kinds[this.#kinds![at]! - 1];
   }
 
+  /** Whether anything is known of how the paper speaks of any of its references. */
+  knowsReferencesOf(citing: number): boolean {
+    return largestIn(this.#graph, this.#mentions, citing) + largestIn(this.#graph, this.#kinds, citing) > 0;
+  }
+
   /** What the citing paper states of any of its references. */
   kindsOf(citing: number): CitationKind[] {
-    if (this.#kinds === undefined) return [];
+    if (this.#kinds === undefined || largestIn(this.#graph, this.#kinds, citing) === 0) return [];
     const stated: CitationKind[] = [];
     for (const kind of rowIn(this.#graph, this.#kinds, citing)) if (kind > 0) stated.push(kinds[kind - 1]!);
     return stated;
@@ -134,8 +139,7 @@ export class CitationStrength {
 
   /** How often the citing paper mentions the reference that it mentions most; 0 where that is unknown. */
   mostMentions(citing: number): number {
-    if (this.#mentions === undefined) return 0;
-    return rowIn(this.#graph, this.#mentions, citing).reduce((most, mentions) => Math.max(most, mentions - 1), 0);
+    return Math.max(0, largestIn(this.#graph, this.#mentions, citing) - 1);
   }
 
   #find(citing: number, cited: number): number {
@@ -149,6 +153,14 @@ export class CitationStrength {
 /** What an array beside `referenceTargets` has of the references of one paper. */
 function rowIn({ referenceOffsets }: CitationGraph, known: Uint8Array, citing: number): Uint8Array {
   return known.subarray(referenceOffsets[citing]!, referenceOffsets[citing + 1]!);
+}
+
+function largestIn({ referenceOffsets }: CitationGraph, known: Uint8Array | undefined, citing: number): number {
+  if (known === undefined) return 0;
+  let largest = 0;
+  for (let e = referenceOffsets[citing]!; e < referenceOffsets[citing + 1]!; e++)
+    if (known[e]! > largest) largest = known[e]!;
+  return largest;
 }
 
 export function weightedMentions(mentions: number, where: readonly MentionPlace[] | undefined): number {

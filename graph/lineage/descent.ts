@@ -10,7 +10,7 @@
  */
 import type { CitationKind } from '../model/citation.ts';
 import { type CitationGraph, citersOf, referencesOf, unknownYear } from './citation-graph.ts';
-import { descentKinds } from './citation-strength.ts';
+import { descentKinds, weightedMentions } from './citation-strength.ts';
 import { type PaperFacts, sharedAuthors } from './paper-facts.ts';
 import { ReferenceTitles } from './reference-titles.ts';
 import { commonCount } from './sorted-numbers.ts';
@@ -105,14 +105,22 @@ export class Descent {
     const hasOrigin = this.#kinds.some((each) => descentKinds.has(each));
     if (kind === 'background') return false;
     if (kind === 'compares') return asked === 'newer' && this.#yearsSince(older) > rivalYears;
-    if (kind === 'uses')
-      return asked === 'newer' || (asked === 'older' && !hasOrigin && (mentions ?? usedOften) >= usedOften);
+    if (kind === 'uses') return asked === 'newer' || (asked === 'older' && !hasOrigin && this.#dependsOn(older));
     if (kind !== undefined) return true;
     if (mentions === undefined) return this.#kinds.length === 0;
     // Web pages and products are mentioned too, mostly without a year.
     if (this.#graph.years[older] === unknownYear) return false;
     if (asked === 'newer') return mentions >= Math.min(twice, this.#mostMentions);
     return mentions >= (hasOrigin ? often : Math.min(often, Math.max(twice, this.#mostMentions)));
+  }
+
+  /** Whether a paper that is used matters: the newer one introduces itself with it, or mentions it often by its own standard. */
+  #dependsOn(older: number): boolean {
+    const { strength } = this.#facts;
+    const [mentions, weight] = [strength?.mentions(this.#newer, older), strength?.weight(this.#newer, older)];
+    if (mentions === undefined || weight === undefined) return true;
+    const isIntroduced = mentions > 0 && weight >= weightedMentions(mentions, ['introduction']);
+    return isIntroduced || mentions >= Math.min(usedOften, Math.max(twice, this.#mostMentions));
   }
 
   /** What the certainty cannot exceed, without a look at the graph. */

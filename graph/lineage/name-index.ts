@@ -8,8 +8,8 @@ import { growingUint32 } from './growing-arrays.ts';
 import { type StringList, stringList } from './string-table.ts';
 
 export interface NameIndex {
-  /** One line for each name: its folded form, a tab, the name as written. */
-  readonly lines: StringList;
+  /** As written. */
+  readonly names: StringList;
   /** See `shapeOf`. */
   readonly shapes: Uint32Array;
   /** In the order in which they were given. */
@@ -38,11 +38,12 @@ export class NameCollector {
     const names = this.#names.toArray();
     const pairs = { offsets: identity(names.length + 1), targets: this.#papers.toArray() };
     const { offsets, targets } = transpose(pairs, paperCount);
-    const lines = [...this.#numberOf.keys()].map((name) => `${fold(name)}\t${name}`);
-    const order = new Uint32Array([...lines.keys()].sort((a, b) => (lines[a]! < lines[b]! ? -1 : 1)));
+    const written = [...this.#numberOf.keys()];
+    const keys = written.map(sortKey);
+    const order = new Uint32Array([...keys.keys()].sort((a, b) => (keys[a]! < keys[b]! ? -1 : 1)));
     return {
-      lines: stringList(Array.from(order, (name) => lines[name]!)),
-      shapes: order.map((name) => shapeOf(lines[name]!)),
+      names: stringList(Array.from(order, (name) => written[name]!)),
+      shapes: order.map((name) => shapeOf(keys[name]!)),
       ...rowsInOrder({ offsets, targets: targets.map((pair) => names[pair]!) }, order, order.length),
     };
   }
@@ -53,24 +54,24 @@ export class NameCollector {
  * @param formerOf the number of each paper in `known`; -1: its names are in `fresh`, under its own number
  */
 export function joinedNames(known: NameIndex, fresh: NameIndex, formerOf: Int32Array): NameIndex {
-  const count = known.lines.length;
+  const count = known.names.length;
   // Merge the two sorted lists. Until the end, names that only `fresh` has are numbered from `count` on.
   const merged = growingUint32();
   let next = 0;
-  const numbers = Array.from(fresh.lines, (line, name) => {
-    for (const place = placeOf(known, line); next < place; next++) merged.push(next);
-    if (next < count && known.lines.at(next) === line) return next;
+  const numbers = Array.from(fresh.names, (written, name) => {
+    for (const place = placeOf(known, sortKey(written)); next < place; next++) merged.push(next);
+    if (next < count && known.names.at(next) === written) return next;
     merged.push(count + name);
     return count + name;
   });
   while (next < count) merged.push(next++);
   const ofFresh = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((name) => numbers[name]!) };
   const ofPaper = joinedRows(known.ofPaper, ofFresh, formerOf);
-  const isUsed = new Uint8Array(count + fresh.lines.length);
+  const isUsed = new Uint8Array(count + fresh.names.length);
   for (let e = 0; e < ofPaper.targets.length; e++) isUsed[ofPaper.targets[e]!] = 1;
   const order = merged.toArray().filter((name) => isUsed[name] === 1);
   return {
-    lines: known.lines.pick(order, fresh.lines),
+    names: known.names.pick(order, fresh.names),
     shapes: order.map((name) => (name < count ? known.shapes[name]! : fresh.shapes[name - count]!)),
     ...rowsInOrder(ofPaper, order, isUsed.length),
   };
@@ -89,23 +90,23 @@ function rowsInOrder(
   return { ofPaper, papersOf: transpose(ofPaper, order.length) };
 }
 
-/** Finds the first line that does not sort before `text`. */
-function placeOf({ lines }: NameIndex, text: string): number {
-  let [low, high] = [0, lines.length];
+/** Finds the first name that does not sort before `text`. */
+function placeOf({ names }: NameIndex, text: string): number {
+  let [low, high] = [0, names.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (lines.at(middle) < text) low = middle + 1;
+    if (sortKey(names.at(middle)) < text) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-function lineOf({ lines }: NameIndex, name: number): [folded: string, written: string] {
-  return lines.at(name).split('\t') as [string, string];
+function sortKey(name: string): string {
+  return `${fold(name)}\t${name}`;
 }
 
 export function writtenName(index: NameIndex, name: number): string {
-  return lineOf(index, name)[1];
+  return index.names.at(name);
 }
 
 /** As written. */
@@ -146,7 +147,7 @@ export function findFirstHalf(index: NameIndex, text: string): number[] {
 /** The names from `folded` on in their order, as long as they fit. */
 function namesFrom(index: NameIndex, folded: string, fits: (folded: string) => boolean): number[] {
   const names: number[] = [];
-  for (let at = placeOf(index, folded); at < index.lines.length && fits(lineOf(index, at)[0]); at++) names.push(at);
+  for (let at = placeOf(index, folded); at < index.names.length && fits(fold(index.names.at(at))); at++) names.push(at);
   return names;
 }
 
@@ -164,7 +165,7 @@ export function namesNear(index: NameIndex, folded: string, errors: number): str
   for (let name = start; name < end; name++) {
     const shape = shapes[name]!;
     if (shape >>> letters !== typed >>> letters) continue;
-    if (hasAtMost(shape & ~typed, errors) && hasAtMost(typed & ~shape, errors)) near.push(lineOf(index, name)[0]);
+    if (hasAtMost(shape & ~typed, errors) && hasAtMost(typed & ~shape, errors)) near.push(fold(index.names.at(name)));
   }
   return near;
 }

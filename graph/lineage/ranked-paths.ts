@@ -12,8 +12,7 @@ import type { Chains } from './between.ts';
 export function kShortestPaths(chains: Chains, k: number): number[][] {
   const ways = new RankedWays(chains);
   const paths: number[][] = [];
-  while (chains.exist && paths.length < k && ways.has(chains.newer, paths.length))
-    paths.push(ways.spell(chains.newer, paths.length));
+  while (paths.length < k && ways.has(chains.newer, paths.length)) paths.push(ways.spell(chains.newer, paths.length));
   return paths;
 }
 
@@ -107,9 +106,8 @@ function takeBest({ found, candidates }: WaysOfPaper): boolean {
   return true;
 }
 
-/** A longest chain, through smaller numbers where there are several; empty when there is none. */
+/** A longest chain, through smaller numbers where there are several. */
 export function longestPath(chains: Chains): number[] {
-  if (!chains.exist) return [];
   const path = [chains.newer];
   for (let left = chains.longestFrom(chains.newer) - 1; left >= 0; left--) {
     path.push(chains.stepsFrom(path.at(-1)!).find((cited) => chains.longestFrom(cited) === left)!);

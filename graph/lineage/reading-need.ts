@@ -80,9 +80,13 @@ export function leanOn(
 ): Map<number, number> {
   const rows = walkRows(graph, 'references', 'lineage');
   const handDown = (citing: number, share: number, next: WeightSums) => {
-    const references = Array.from(rowOf(rows, citing));
-    const strengths = references.map((cited) => leanStrength(strength, citing, cited));
-    const all = strengths.reduce((sum, each) => sum + each, 0);
+    const references = rowOf(rows, citing);
+    const strengths: number[] = [];
+    const isKnown = strength.knowsReferencesOf(citing);
+    let all = 0;
+    for (let at = 0; at < references.length; at++) {
+      all += strengths[at] = isKnown ? leanStrength(strength, citing, references[at]!) : 1;
+    }
     for (let at = 0; at < references.length; at++) next.add(references[at]!, (perStep * share * strengths[at]!) / all);
   };
   return withSums(graph, (lean) => {
@@ -90,7 +94,9 @@ export function leanOn(
     for (let step = 0; step < steps; step++) {
       withSums(graph, (next) => {
         for (const [citing, share] of level.splice(0)) if (!known.has(citing)) handDown(citing, share, next);
-        for (const paper of next.papers) {
+        const { papers } = next;
+        for (let i = 0; i < papers.length; i++) {
+          const paper = papers[i]!;
           const share = next.weights[paper]!;
           lean.add(paper, share);
           if (share >= smallestParcel) level.push([paper, share]);

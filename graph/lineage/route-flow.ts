@@ -25,6 +25,9 @@ export function countRoutes(graph: CitationGraph, start: number, ends: readonly 
 const entrance = 0;
 const exit = 1;
 
+/** A step from a door of one front to a door of the other. */
+type Meeting = readonly [own: number, other: number];
+
 /** One half of a search. */
 interface Front {
   readonly rows: WalkRows;
@@ -68,10 +71,9 @@ class RouteFlow {
     while (up.done < up.doors.length && down.done < down.doors.length) {
       const front = workAfterStep(up) <= workAfterStep(down) ? up : down;
       front.work = workAfterStep(front);
-      const door = front.doors[front.done++]!;
-      const met = this.#step(front, door);
+      const met = this.#step(front, front.doors[front.done++]!);
       if (met === undefined) continue;
-      const [lower, upper] = front === up ? [door, met] : [met, door];
+      const [lower, upper] = front === up ? met : [met[1], met[0]];
       this.#apply([...this.#wayBack(lower).reverse(), ...this.#wayBack(upper)]);
       return true;
     }
@@ -92,40 +94,43 @@ class RouteFlow {
     return front;
   }
 
-  /** Goes on from one door. Returns the door at which it meets the other front, if it does. */
-  #step(front: Front, door: number): number | undefined {
-    const { rows, leavesBy, behind } = front;
+  /** Goes on from one door to the neighbours of its paper. */
+  #step(front: Front, door: number): Meeting | undefined {
+    const { rows, behind } = front;
     const paper = door >> 1;
-    if ((door & 1) !== leavesBy) {
-      // Where a route runs through, one can only give up its step to here and go on from the paper before.
-      const other = 2 * (behind.get(paper) ?? paper) + leavesBy;
-      return this.#visit(front, other, door) ? other : undefined;
-    }
-    if (behind.has(paper) && this.#visit(front, door ^ 1, door)) return door ^ 1;
+    let met = behind.has(paper) ? this.#passThrough(front, paper, door) : undefined;
     const isFirstStep = this.#isOuter(paper);
     const end = rowEnd(rows, paper);
-    for (let e = rowStart(rows, paper); e < end; e++) {
+    for (let e = rowStart(rows, paper); e < end && met === undefined; e++) {
       const neighbour = rows.targets[e]!;
       if (neighbour < this.#start || neighbour > this.#newest || (isFirstStep && this.#isOuter(neighbour))) continue;
-      const other = 2 * neighbour + 1 - leavesBy;
-      if (this.#visit(front, other, door)) return other;
+      met = this.#passThrough(front, neighbour, door);
     }
-    return undefined;
+    return met;
+  }
+
+  /** Enters a paper and leaves it by its other door. If a route runs through it, leaves by the paper before on that route instead. */
+  #passThrough(front: Front, paper: number, from: number): Meeting | undefined {
+    const near = 2 * paper + 1 - front.leavesBy;
+    const atNear = this.#visit(front, near, from);
+    if (atNear !== 'new') return atNear === 'met' ? [from, near] : undefined;
+    const far = 2 * (front.behind.get(paper) ?? paper) + front.leavesBy;
+    return this.#visit(front, far, near) === 'met' ? [near, far] : undefined;
   }
 
   #isOuter(paper: number): boolean {
     return paper === this.#start || this.#ends.includes(paper);
   }
 
-  /** Adds a door to the front, unless it was visited. Returns whether the other front has been there. */
-  #visit(front: Front, door: number, from: number): boolean {
+  /** Adds a door to the front, unless this front (`known`) or the other one (`met`) has been there. */
+  #visit(front: Front, door: number, from: number): 'new' | 'known' | 'met' {
     const { stamps, via } = this.#visits[door & 1]!;
     const first = this.#stamps[door & 1]!;
-    if (stamps[door >> 1]! >= first) return stamps[door >> 1] !== first + front.leavesBy;
+    if (stamps[door >> 1]! >= first) return stamps[door >> 1] === first + front.leavesBy ? 'known' : 'met';
     stamps[door >> 1] = first + front.leavesBy;
     via[door >> 1] = from;
-    front.doors.push(door);
-    return false;
+    if ((door & 1) === front.leavesBy) front.doors.push(door);
+    return 'new';
   }
 
   /** The doors from this one back to where its front began. */
@@ -149,7 +154,7 @@ class RouteFlow {
   }
 }
 
-function workAfterStep({ rows: { offsets }, leavesBy, doors, done, work }: Front): number {
+function workAfterStep({ rows: { offsets }, doors, done, work }: Front): number {
   const paper = doors[done]! >> 1;
-  return work + ((doors[done]! & 1) === leavesBy ? offsets[paper + 1]! - offsets[paper]! : 0);
+  return work + 1 + offsets[paper + 1]! - offsets[paper]!;
 }

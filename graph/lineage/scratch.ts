@@ -11,6 +11,8 @@ export interface Scratch {
   readonly via: Uint32Array;
   /** Room for each paper once, and one entry more. */
   readonly queue: Uint32Array;
+  /** The memory of `via` and `queue` as one array, for two numbers a paper. */
+  readonly pairs: Int32Array;
   /** All zero when borrowed; whoever sets an entry clears it. */
   readonly seen: Uint8Array;
   /** The smallest stamp not used yet. */
@@ -26,11 +28,13 @@ const mostStamps = 2 ** 30;
 export function borrowScratch(paperCount: number): Scratch {
   const place = idle.findIndex((scratch) => scratch.capacity >= paperCount);
   if (place >= 0) return idle.splice(place, 1)[0]!;
+  const pairs = new Int32Array(2 * paperCount + 1);
   return {
+    pairs,
     capacity: paperCount,
     stamps: new Uint32Array(paperCount),
-    via: new Uint32Array(paperCount),
-    queue: new Uint32Array(paperCount + 1),
+    via: new Uint32Array(pairs.buffer, 0, paperCount),
+    queue: new Uint32Array(pairs.buffer, 4 * paperCount),
     seen: new Uint8Array(paperCount),
     nextStamp: 1,
   };

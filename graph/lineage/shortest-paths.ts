@@ -74,7 +74,9 @@ function meetingPapers(forward: Front, backward: Front, steps: number): number[]
 function nearer(level: readonly number[], along: Front, toward: Front, steps: number): number[] {
   const found = new Set<number>();
   for (const u of level) {
-    for (const v of neighboursOf(along, u)) if (toward.scratch.stamps[v] === toward.first + steps) found.add(v);
+    const row = rowOf(along.rows, u);
+    for (let i = 0; i < row.length; i++)
+      if (toward.scratch.stamps[row[i]!] === toward.first + steps) found.add(row[i]!);
   }
   return [...found].sort((a, b) => a - b);
 }

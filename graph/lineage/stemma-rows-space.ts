@@ -1,7 +1,7 @@
 /**
  * Which places of the rows of a stemma are taken: spans (labels and the lines to them) and trunks, the vertical lines from
  * a paper down to the rows of its children. Spans of a row never meet, and no trunk passes through a label; trunks and
- * level lines may cross.
+ * level lines cross only if that is allowed.
  */
 
 interface Placed {
@@ -12,9 +12,11 @@ interface Placed {
 
 export class RowSpace {
   readonly #gap: number;
+  readonly #mayCross: boolean;
   readonly #rows: Row[] = [];
 
-  constructor(gap: number) {
+  constructor(gap: number, mayCross: boolean) {
+    this.#mayCross = mayCross;
     this.#gap = gap;
   }
 
@@ -35,6 +37,7 @@ export class RowSpace {
   ): number {
     const span = { start: Math.min(from, line[0]!.x), x: line[0]!.x, end: line.at(-1)!.end, shelf };
     let row = Math.max(below, ...trunks.map(({ x }) => this.#lowestLabelAt(x))) + 1;
+    if (!this.#mayCross) row = Math.max(row, this.#rows.findLastIndex((other) => other.overlaps(span)) + 1);
     while (!this.#row(row).isFree(span, line, this.#gap)) row++;
     this.#row(row).take(span, line);
     if (below >= 0) for (let passed = below + 1; passed < row; passed++) this.#row(passed).trunks.add(from);
@@ -77,6 +80,10 @@ class Row {
       if (line.some((paper) => paper.x <= trunk && trunk <= paper.end)) return false;
     }
     return true;
+  }
+
+  overlaps({ start, end }: Span): boolean {
+    return this.#spans.some((span) => span.start <= end && start <= span.end);
   }
 
   take(span: Span, line: readonly Placed[]): void {

@@ -84,7 +84,8 @@ export function stemmaRows(
  *
  * @param groupOf the largest groups come first among the children of one paper, in each those that have children
  *   themselves, then the oldest. Without it the newest come first.
- * @param isShared whether children of one paper share rows: the line to them runs above. Else each has a row of its own.
+ * @param packing `loose`: no lines cross. `dense`: lines may cross to save rows. `shared`: children of one paper also share rows,
+ *   and the line to them runs above.
  */
 export function rowsOnAxis(
   papers: readonly StemmaPaper[],
@@ -92,9 +93,9 @@ export function rowsOnAxis(
   labelWidths: ReadonlyMap<string, number>,
   gap: number,
   groupOf?: (id: string) => number | null,
-  isShared = false,
+  packing: 'loose' | 'dense' | 'shared' = 'loose',
 ): ReadonlyMap<string, number> {
-  const rows = new RowSpace(gap);
+  const rows = new RowSpace(gap, packing !== 'loose');
   const rowOf = new Map<string, number>();
   const waiting: { branch: Branch; from: number; below: number; shelf: string | null }[] = [];
   for (const branch of branches(papers, xOf, labelWidths).reverse()) {
@@ -109,7 +110,7 @@ export function rowsOnAxis(
     line.forEach((branch, i) => {
       const children = branch.children.filter((child) => child !== line[i + 1]);
       for (const child of groupOf === undefined ? children : leastImportantFirst(children, groupOf)) {
-        waiting.push({ branch: child, from: branch.x, below: row, shelf: isShared ? branch.id : null });
+        waiting.push({ branch: child, from: branch.x, below: row, shelf: packing === 'shared' ? branch.id : null });
       }
     });
   }

@@ -31,7 +31,7 @@ export function stronglyConnected(rows: WalkRows, begin: 'first' | 'last' = 'fir
   let waitingSize = 0;
   // Where the papers that led to the one at hand stand, by depth: side by side, not scattered by paper.
   const path = new Int32Array(count);
-  const cursors = new Uint32Array(count);
+  const cursors = new Int32Array(count);
   const lows = new Int32Array(count);
   const visits = new Int32Array(count);
   let visited = 0;
@@ -44,14 +44,14 @@ export function stronglyConnected(rows: WalkRows, begin: 'first' | 'last' = 'fir
     let visit = ++visited;
     let lowest = visit;
     low[u] = visit;
-    let e = rowStart(rows, u);
-    let end = rowEnd(rows, u);
+    let e = rowStart(rows, u) | 0;
+    let end = rowEnd(rows, u) | 0;
     for (;;) {
+      // Nearly always, the paper was completed before or leads no lower.
+      while (e < end && low[targets[e]!]! >= lowest) e++;
       if (e < end) {
         const v = targets[e++]!;
         const lowV = low[v]!;
-        // Nearly always: v was completed before, or leads no lower.
-        if (lowV >= lowest) continue;
         if (lowV > 0) {
           lowest = lowV;
           continue;
@@ -64,8 +64,8 @@ export function stronglyConnected(rows: WalkRows, begin: 'first' | 'last' = 'fir
         visit = ++visited;
         lowest = visit;
         low[u] = visit;
-        e = rowStart(rows, u);
-        end = rowEnd(rows, u);
+        e = rowStart(rows, u) | 0;
+        end = rowEnd(rows, u) | 0;
         continue;
       }
       if (lowest === visit) {
@@ -83,7 +83,7 @@ export function stronglyConnected(rows: WalkRows, begin: 'first' | 'last' = 'fir
       const child = low[u]!;
       u = path[--depth]!;
       e = cursors[depth]!;
-      end = rowEnd(rows, u);
+      end = rowEnd(rows, u) | 0;
       visit = visits[depth]!;
       lowest = lows[depth]!;
       if (child < lowest) lowest = child;

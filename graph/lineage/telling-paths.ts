@@ -20,7 +20,7 @@ const unstated = 0.5;
 const leastPart = 1 / 3;
 
 /**
- * At most `limit` chains, best first, each from the newer paper to the older one. Empty when none joins the two.
+ * At most `limit` chains, best first, each from the newer paper to the older one.
  */
 export function tellingPaths(graph: CitationGraph, facts: DescentFacts, between: Chains, limit: number): number[][] {
   const shortest = kShortestPaths(between, candidates);

@@ -107,7 +107,7 @@ class Walk {
   /** Fills the queue with the roots and the levels, each ascending. Returns where each ends. */
   levels(roots: Uint32Array, maxDepth: number): number[] {
     this.#queue.set(roots);
-    for (const root of roots) this.#visited[root >>> 5]! |= 1 << root;
+    for (const root of roots) mark(this.#visited, root);
     const ends = [roots.length];
     while (ends.length <= maxDepth) {
       const end = ends.at(-1)!;
@@ -137,10 +137,7 @@ class Walk {
       const start = rowStart(rows, level[i]!);
       const end = rowEnd(rows, level[i]!);
       if (start === end) continue;
-      for (let e = start; e < end; e++) {
-        const paper = targets[e]!;
-        met[paper >>> 5]! |= 1 << paper;
-      }
+      markAll(met, targets, start, end);
       if (targets[start]! < least) least = targets[start]!;
       if (targets[end - 1]! > most) most = targets[end - 1]!;
     }
@@ -180,4 +177,20 @@ class Walk {
     }
     return end;
   }
+}
+
+/** Takes four at a time, because V8 does not unroll loops. */
+function markAll(bits: Int32Array, papers: Uint32Array, start: number, end: number): void {
+  let e = start | 0;
+  for (; e + 3 < end; e += 4) {
+    mark(bits, papers[e]!);
+    mark(bits, papers[e + 1]!);
+    mark(bits, papers[e + 2]!);
+    mark(bits, papers[e + 3]!);
+  }
+  for (; e < end; e++) mark(bits, papers[e]!);
+}
+
+function mark(bits: Int32Array, paper: number): void {
+  bits[paper >>> 5]! |= 1 << paper;
 }

@@ -135,7 +135,8 @@ function step(front: Front, other: Front, bounds: Bounds, whole: boolean): boole
       else if (layers !== undefined && (layers[v]! <= lowLayer || layers[v]! >= highLayer)) continue;
       stamps[v] = stamp;
       queue[tail++] = v;
-      edges += rowLength(rows, v);
+      // The whole row is a good enough guess, and needs no look at the row itself.
+      edges += rows.offsets[v + 1]! - rows.offsets[v]!;
     }
   }
   front.levelEnds.push(tail);

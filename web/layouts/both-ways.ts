@@ -134,5 +134,5 @@ function rowsOf(
   // The root's label lies on its own side.
   const room = root!.isLeftward === isLeftward ? widths : new Map(widths).set(root!.id, 0);
   const groupOf = new Map(here.map(({ id, group }) => [id, group]));
-  return rowsOnAxis(here, away, room, gap, (id) => groupOf.get(id) ?? null, isShared);
+  return rowsOnAxis(here, away, room, gap, (id) => groupOf.get(id) ?? null, isShared ? 'shared' : 'dense');
 }

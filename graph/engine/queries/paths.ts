@@ -3,7 +3,7 @@
  * them when direction does not matter.
  */
 import type { PathsAnswer, PathsQuery } from '../../answers/paths.ts';
-import { Chains } from '../../lineage/between.ts';
+import { type Chains, withChains } from '../../lineage/between.ts';
 import { connectors } from '../../lineage/connectors.ts';
 import { kShortestPaths, longestPath } from '../../lineage/ranked-paths.ts';
 import { shortestPaths } from '../../lineage/shortest-paths.ts';
@@ -31,11 +31,13 @@ export async function pathsBetween(store: GraphStore, loaded: LoadedGraph, query
   const shortest = shortestPaths(graph, newer, older);
   const isWhole = loaded.scope === null;
   const facts = isWhole ? await loaded.facts([]) : null;
-  const between = new Chains(graph, newer, older);
-  const chains =
-    facts === null ? kShortestPaths(between, query.limit) : tellingPaths(graph, facts, between, query.limit);
+  const read = (between: Chains) => ({
+    chains: facts === null ? kShortestPaths(between, query.limit) : tellingPaths(graph, facts, between, query.limit),
+    longest: oriented(longestPath(between)),
+    twoShortest: kShortestPaths(between, 2),
+  });
+  const { chains = [], longest = [], twoShortest = [] } = (shortest && withChains(graph, newer, older, read)) ?? {};
   const paths = chains.map(oriented);
-  const longest = oriented(longestPath(between));
   const joining = isWhole ? (connectors(graph, from, to, { limit: query.limit })?.connectors ?? []) : [];
   const named = [from, to, ...paths.flat(), ...longest, ...joining.flatMap(({ paper, path }) => [paper, ...path])];
   const papers = await NumberedPapers.fetch(store, loaded, named);
@@ -65,7 +67,7 @@ export async function pathsBetween(store: GraphStore, loaded: LoadedGraph, query
     papers: all,
     citations,
     completeness: completenessOf(all),
-    scope: scopeOf(loaded, approximateIn(loaded, between)),
+    scope: scopeOf(loaded, approximateIn(loaded, twoShortest)),
   };
 }
 
@@ -92,9 +94,8 @@ function stepsOf(
  * On a scope, chains are known up to a length, and the shortest are given. The whole graph gives those that tell most, which may be
  * others wherever there is a choice.
  */
-function approximateIn({ scope }: LoadedGraph, between: Chains): string[] {
+function approximateIn({ scope }: LoadedGraph, [shortest, another]: readonly (readonly number[])[]): string[] {
   if (scope === null) return [];
-  const [shortest, another] = kShortestPaths(between, 2);
   const chosen = ['paths', 'through', 'steps'];
   const known = scope.chainsUpTo ?? Number.POSITIVE_INFINITY;
   if (known === Number.POSITIVE_INFINITY) return another === undefined ? [] : chosen;

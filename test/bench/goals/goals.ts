@@ -53,14 +53,14 @@ const goals: readonly Goal[] = [
     goal: 'G1',
     title: 'descendants of the 10 most cited papers',
     bounds: [
-      toBestC('all', 'descendants', 1),
-      atMostTimes({ what: 'all', operation: 'descendants', atMost: 3, engines: ['floor'], name: 'C++ floor' }),
+      toBestC('all', 'descendants', 0.45),
+      atMostTimes({ what: 'all', operation: 'descendants', atMost: 1.25, engines: ['floor'], name: 'C++ floor' }),
     ],
   },
   {
     goal: 'G2',
     title: 'three steps; distances to all papers',
-    bounds: [toBestC('three steps', 'three-steps', 1), toBestC('distances', 'distances', 1)],
+    bounds: [toBestC('three steps', 'three-steps', 0.45), toBestC('distances', 'distances', 0.5)],
   },
   {
     goal: 'G3',

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { bundledSystems } from '../../../data/index.ts';
 import { openEngine } from '../../../graph/engine/open-engine.ts';
+import { mostRemembered } from '../../../graph/engine/topic-papers.ts';
 import type { System } from '../../../graph/model/system.ts';
 import { openStore } from '../../../graph/store/open-store.ts';
 import { quantile } from '../measure.ts';
@@ -57,9 +58,7 @@ const residentMb = (): number => Math.round(process.memoryUsage.rss() / 1e6);
 const systems = readFileSync(bundledSystems(), 'utf8').trimEnd().split('\n');
 const began = performance.now();
 const store = await openStore(join(folder, 'stemma.db'), { create: false });
-const open = () =>
-  openEngine({ store, snapshotDir: folder, systems: systems.map((line) => JSON.parse(line) as System) });
-let engine = open();
+const engine = openEngine({ store, snapshotDir: folder, systems: systems.map((line) => JSON.parse(line) as System) });
 const startCpuMs = await cpuMsOf(() => engine.warmUp());
 const start = { wallMs: performance.now() - began, cpuMs: startCpuMs };
 const readyMb = residentMb();
@@ -78,6 +77,15 @@ async function timesOf({ ask, count }: (typeof kinds)[number]): Promise<number[]
   return times;
 }
 
+let unheardOf = 0;
+
+/** Pushes the remembered topics out with words that no paper has. */
+async function forgetTopics(): Promise<void> {
+  for (let count = 0; count < mostRemembered; count++) {
+    await engine.authors({ of: { text: `zq${unheardOf++}`, kind: 'topic', papers: [subjects.papers[0]!] } });
+  }
+}
+
 /** Questions of each kind that are not measured in the first round. */
 const warmUps = 4;
 for (const kind of kinds) {
@@ -86,15 +94,12 @@ for (const kind of kinds) {
 }
 const askedMb = residentMb();
 
-// In later rounds the code is compiled, as in a server that has run for a while. A new engine remembers no topic and no answer.
+// In later rounds the code is compiled, as in a server that has run for a while.
 const rounds = 3;
 const measured = kinds.map((): number[][] => []);
 for (let round = 0; round < rounds; round++) {
   for (const [at, kind] of kinds.entries()) {
-    if (!(kind.question in aboutPapers)) {
-      engine = open();
-      await engine.understand('', { thisYear: 2026 });
-    }
+    await forgetTopics();
     measured[at]!.push(await timesOf(kind));
   }
 }

@@ -60,12 +60,15 @@ export const aboutTopics: Readonly<Record<string, Ask>> = {
   'authors of a topic': (engine, { topics }, at) => engine.authors({ of: topic(nth(topics, at)) }),
 };
 
-/** Asked once each. */
+let routes = 0;
+
+/** Asked about the whole graph. */
 export const aboutAll: Readonly<Record<string, Ask>> = {
   field: (engine) => engine.field(),
   stats: (engine) => engine.stats(),
   'a reading list': (engine) => engine.list('reading'),
-  'main path of all': (engine) => engine.mainPath(),
+  // Each time with another number of routes, because the engine keeps this answer.
+  'main path of all': (engine) => engine.mainPath({ routes: ++routes }),
 };
 
 /** These have no goal: dividing papers into subjects compares each with each. */

@@ -109,6 +109,13 @@ describe('familyTree', () => {
       expect(treeOf('descendants')).toEqual({ heir: 'root', user: 'root' });
     });
 
+    it('takes a paper that uses the root and mentions it once only if that is in its introduction', () => {
+      strength.set(at('user'), at('root'), { mentions: 1, where: ['design'] });
+      expect(treeOf('descendants')).toEqual({ heir: 'root' });
+      strength.set(at('user'), at('root'), { mentions: 1, where: ['introduction'] });
+      expect(treeOf('descendants')).toEqual({ heir: 'root', user: 'root' });
+    });
+
     it('has what the root speaks of again and again, and not what it names once', () => {
       strength.set(at('root'), at('old'), { mentions: 3 });
       strength.set(at('root'), at('other'), { mentions: 1 });

@@ -5,7 +5,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Chains, papersBetween } from '../../../../graph/lineage/between.ts';
+import { papersBetween, withChains } from '../../../../graph/lineage/between.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { connectors } from '../../../../graph/lineage/connectors.ts';
 import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
@@ -69,8 +69,10 @@ function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ign
           count: shortest?.count,
           levels: shortest?.levels.map(byName),
           between: byName(papersBetween(graph, from, to)),
-          lengths: kShortestPaths(new Chains(graph, from, to), 4).map(({ length }) => length),
-          longest: longestPath(new Chains(graph, from, to)).length,
+          lengths: (withChains(graph, from, to, (chains) => kShortestPaths(chains, 4)) ?? []).map(
+            ({ length }) => length,
+          ),
+          longest: (withChains(graph, from, to, longestPath) ?? []).length,
           connecting: connecting?.connectors.map(({ paper, score }) => `${names[paper]} ${score.toFixed(9)}`).sort(),
         };
       }),

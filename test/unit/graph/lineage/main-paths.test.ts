@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Chains, papersBetween } from '../../../../graph/lineage/between.ts';
+import { papersBetween, withChains } from '../../../../graph/lineage/between.ts';
 import { type LineageDag, lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { mainPaths } from '../../../../graph/lineage/main-paths.ts';
 import { longestPath } from '../../../../graph/lineage/ranked-paths.ts';
@@ -55,7 +55,7 @@ describe('main paths of a graph', () => {
           const dag = lineageAmong(graph, papersBetween(graph, newer, older));
           const { main, routes } = pathsOf(dag, 10, method);
           const between = new Set(papersBetween(graph, newer, older));
-          expect(routes.length > 0).toBe(longestPath(new Chains(graph, newer, older)).length > 1);
+          expect(routes.length > 0).toBe((withChains(graph, newer, older, longestPath) ?? []).length > 1);
           const references = referenceSets(graph, 'lineage');
           for (const { papers } of routes.length === 0 ? [] : [...routes, { papers: main }]) {
             expect([papers[0], papers.at(-1)]).toEqual([older, newer]);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Chains, papersBetween } from '../../../../graph/lineage/between.ts';
+import { papersBetween, withChains } from '../../../../graph/lineage/between.ts';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { connectors } from '../../../../graph/lineage/connectors.ts';
@@ -104,9 +104,9 @@ describe('ranked paths', () => {
         fc.integer({ min: 1, max: 12 }),
         ({ graph, from, to }, k) => {
           const all = allPaths(graph, from, to);
-          expect(kShortestPaths(new Chains(graph, from, to), k)).toEqual(all.slice(0, k));
+          expect(withChains(graph, from, to, (chains) => kShortestPaths(chains, k)) ?? []).toEqual(all.slice(0, k));
           const longest = all.filter((path) => path.length === all.at(-1)!.length);
-          expect(longestPath(new Chains(graph, from, to))).toEqual(
+          expect(withChains(graph, from, to, longestPath) ?? []).toEqual(
             longest.length === 0 ? [] : longest.sort(byLengthThenNumbers)[0],
           );
           expect([...papersBetween(graph, from, to)]).toEqual([...new Set(all.flat())].sort((a, b) => a - b));

@@ -80,6 +80,26 @@ describe('stemmaRows', () => {
     );
   });
 
+  it('lets no line to a paper cross the trunk of another', () => {
+    fc.assert(
+      fc.property(randomTree(60), (tree) => {
+        const { papers } = stemmaRows(tree, widths(tree));
+        const links = papers.flatMap((child) =>
+          papers.filter(({ id }) => id === child.parent).map((parent) => ({ parent, child })),
+        );
+        const crossed = links.filter((trunk) =>
+          links.some(
+            ({ parent, child }) =>
+              child.row > trunk.parent.row &&
+              child.row < trunk.child.row &&
+              (parent.x - trunk.parent.x) * (child.x - trunk.parent.x) < 0,
+          ),
+        );
+        expect(crossed).toEqual([]);
+      }),
+    );
+  });
+
   it('keeps the whole way from a parent to a child row free of other labels', () => {
     fc.assert(
       fc.property(randomTree(40), (tree) => {
@@ -200,7 +220,7 @@ describe('rowsOnAxis with groups', () => {
   const widths = new Map(papers.map(({ id }) => [id, 30]));
 
   it('lets the children of one paper share rows, as many as labels allow', () => {
-    const rows = rowsOnAxis(papers, xOf, widths, 5, () => 0, true);
+    const rows = rowsOnAxis(papers, xOf, widths, 5, () => 0, 'shared');
     // A label and its gap cover less than four years.
     expect(new Set(rows.values()).size).toBeLessThanOrEqual(5);
     for (const [at, a] of heirs.entries()) {
@@ -211,7 +231,7 @@ describe('rowsOnAxis with groups', () => {
   it('places the largest group first, and the oldest of each before the others', () => {
     const isLarge = (id: string) => Number(id.slice(1)) % 4 !== 0;
     const sameYear = new Map([...xOf].map(([id]) => [id, id === 'root' ? 0 : 100]));
-    const rows = rowsOnAxis(papers, sameYear, widths, 5, (id) => (isLarge(id) ? 1 : 0), true);
+    const rows = rowsOnAxis(papers, sameYear, widths, 5, (id) => (isLarge(id) ? 1 : 0), 'shared');
     const rowsOf = (large: boolean) => heirs.filter(({ id }) => isLarge(id) === large).map(({ id }) => rows.get(id)!);
     const besideRoot = 0;
     expect(Math.max(...rowsOf(true))).toBeLessThan(Math.min(...rowsOf(false).filter((row) => row !== besideRoot)));
