@@ -9,11 +9,11 @@ import { clustersOf } from './queries/clusters.ts';
 import { subjectsOf } from './queries/subjects-of.ts';
 import { VersionCache } from './version-cache.ts';
 
-/** @param saveSnapshots lets the other thread open the graph without reading the whole store */
+/** @param saveSnapshot lets the other thread open the graph without reading the whole store */
 export function clusterTurns(
   store: GraphStore,
   elsewhere: EngineOptions['clusterElsewhere'],
-  saveSnapshots: () => Promise<void>,
+  saveSnapshot: () => Promise<void>,
 ) {
   const [ofGraph, ofSubjects] = [new VersionCache<ClustersAnswer>(8), new VersionCache<ClustersAnswer>(8)];
   const turns = new PQueue({ concurrency: 1 });
@@ -24,7 +24,7 @@ export function clusterTurns(
     // Starting a thread would take longer.
     if (of !== undefined && loaded.graph.paperCount <= mostDivided) return here();
     const divide = async (signal: AbortSignal) => {
-      if (elsewhere !== undefined) await saveSnapshots();
+      if (elsewhere !== undefined) await saveSnapshot();
       signal.throwIfAborted();
       const answer = await elsewhere?.(query, signal)?.catch(() => undefined);
       signal.throwIfAborted();

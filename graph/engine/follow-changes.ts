@@ -1,7 +1,7 @@
 /** Brings what is held of a graph up to date with the papers that changed, instead of reading all papers again. */
 import { type BuiltGraph, buildSteps } from '../lineage/build-graph.ts';
 import { changedTopology } from '../lineage/changed-topology.ts';
-import type { CitationGraph } from '../lineage/citation-graph.ts';
+import { type CitationGraph, citersOf } from '../lineage/citation-graph.ts';
 import { rowHolds } from '../lineage/compressed-rows.ts';
 import type { Expansion, GraphStore } from '../store/graph-store.ts';
 import { changedFacts, type Renumbering } from './changed-facts.ts';
@@ -18,7 +18,8 @@ export async function followChanges(store: GraphStore, held: HeldGraph, version:
   const former = held.graph;
   const ids = await store.changedSince(held.version);
   if (ids === null || ids.length > Math.max(manyChanged.papers, manyChanged.part * former.paperCount)) return null;
-  if (ids.length === 0) return { ...held, version };
+  const mark = await store.markOf(version);
+  if (ids.length === 0) return { ...held, version, mark };
   const found = await store.papers(ids);
   // What an alias leads to is not the paper that was named.
   const papers = ids.flatMap((id) => (found.get(id)?.id === id ? [found.get(id)!] : []));
@@ -34,13 +35,17 @@ export async function followChanges(store: GraphStore, held: HeldGraph, version:
   await nextTurn();
   const built = await inTurns(buildSteps(topology));
   // When two papers are merged, citations move to the other one although the citing papers did not change.
-  const arrived = citations.filter((citation) => !isHeld(former, citation));
+  const gone = ids.flatMap((id) => (found.get(id)?.id === id ? [] : (former.ids.numberOf(id) ?? [])));
+  const citedGone = new Set(
+    gone.flatMap((paper) => Array.from(citersOf(former, paper), (citing) => former.ids.at(citing))),
+  );
+  const arrived = citations.filter((citation) => citedGone.has(citation.citing) || !isHeld(former, citation));
   const ends = [...references, ...arrived].flatMap(({ citing, cited }) => [citing, cited]);
   await nextTurn();
   const fresh = collectedFacts(built.graph, papers, await store.citationsAmong([...new Set(ends)]));
   await nextTurn();
   const known = await inTurns(changedFacts(held.known, fresh, renumbering(former, built, stayed, ids)));
-  return { ...held, graph: built.graph, known, version };
+  return { ...held, graph: built.graph, known, version, mark };
 }
 
 function renumbering(

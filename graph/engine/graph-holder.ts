@@ -5,6 +5,7 @@
  */
 
 import { timesCited } from '../lineage/citation-graph.ts';
+import type { WordIndex } from '../lineage/title-words.ts';
 import { isStemmaError, StemmaError } from '../model/errors.ts';
 import type { GraphStore, StoreStats } from '../store/graph-store.ts';
 import { followChanges } from './follow-changes.ts';
@@ -32,7 +33,7 @@ export interface HolderOptions {
 }
 
 const attempts = 3;
-/** Without a change for so long, what followed the last ones is kept for the next start. */
+/** Save the snapshot after this long without a change. */
 const quietMs = 60_000;
 
 export class GraphHolder {
@@ -43,8 +44,6 @@ export class GraphHolder {
   #loaded: LoadedGraph | undefined;
   #loading: Promise<LoadedGraph> | undefined;
   #held: HeldGraph | undefined;
-  /** False until the counts of a graph from the snapshot have agreed with the store's. */
-  #isChecked = false;
   #saving: { readonly save: () => void; readonly timer: NodeJS.Timeout } | undefined;
 
   constructor(store: GraphStore, snapshot: SnapshotFile | undefined, options: HolderOptions) {
@@ -71,6 +70,11 @@ export class GraphHolder {
     return (await this.isHeld()) ? (await this.#whole()).names() : readNamedPapers(this.#store);
   }
 
+  /** The words of all papers, if they are held and not older than that version. Loads nothing. */
+  wordsAt(version: number): WordIndex | undefined {
+    return this.#held !== undefined && this.#held.version >= version ? this.#held.known.contents : undefined;
+  }
+
   async #graphFor(need: Need, signal: AbortSignal | undefined): Promise<LoadedGraph> {
     const version = await this.#store.version();
     if (this.#loaded?.version === version) return this.#loaded;
@@ -81,7 +85,6 @@ export class GraphHolder {
     // Arrays of when the graph was smaller would only take memory from now on.
     this.#loaded = undefined;
     this.#held = undefined;
-    this.#isChecked = false;
     return need.scope({ store: this.#store, version, limits, reason: reasonFor(size, maxCitations), signal });
   }
 
@@ -156,12 +159,15 @@ export class GraphHolder {
   async #follow(version: number): Promise<HeldGraph | null> {
     const former = this.#held ?? (await this.#snapshot?.read());
     if (former === undefined || former.version > version) return null;
+    if ((await this.#store.markOf(former.version)) !== former.mark) return null;
+    // Nothing proves that the store's changes follow from a snapshot without a mark.
+    const isUnproven = former.mark === null && former !== this.#held;
+    if (isUnproven && former.version !== version) return null;
     const held = former.version === version ? former : await followChanges(this.#store, former, version);
     if (held === null) return null;
-    if (!this.#isChecked || this.#store.kind === 'neo4j') {
-      this.#isChecked = await fitsStore(held, this.#store);
-      // Counts prove nothing while the store changes. The next load compares them again.
-      if (!this.#isChecked && (await this.#store.version()) === version) return null;
+    if ((isUnproven || this.#store.kind === 'neo4j') && !(await fitsStore(held, this.#store))) {
+      // Counts also differ while the store changes. Then the next load compares them again.
+      if (isUnproven || (await this.#store.version()) === version) return null;
     }
     if (held !== former) this.#saveLater(held);
     return held;
@@ -169,7 +175,6 @@ export class GraphHolder {
 
   async #readAll(version: number): Promise<HeldGraph> {
     const held = await readHeldGraph(this.#store, version);
-    this.#isChecked = true;
     clearTimeout(this.#saving?.timer);
     this.#saving = undefined;
     this.#snapshot?.write(held);

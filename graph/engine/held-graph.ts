@@ -11,15 +11,22 @@ export interface HeldGraph {
   readonly known: KnownPapers;
   /** The store's change counter. The arrays have all changes up to it, and possibly some later ones. */
   readonly version: number;
+  /** See `GraphStore.markOf`. */
+  readonly mark: string | null;
   /** What the store counts and the arrays leave out, such as the citation of a paper by itself. */
   readonly leftOut: { readonly papers: number; readonly citations: number };
 }
 
 export async function readHeldGraph(store: GraphStore, version: number): Promise<HeldGraph> {
-  const size = await store.size();
+  const mark = await store.markOf(version);
   const graph = await readGraph(store);
-  const leftOut = { papers: size.papers - graph.paperCount, citations: size.citations - graph.citationCount };
-  return { graph, known: await readKnownPapers(store, graph), version, leftOut };
+  const size = await store.size();
+  // If the store changed meanwhile, assume the usual: that nothing is left out.
+  const isSteady = (await store.version()) === version;
+  const leftOut = !isSteady
+    ? { papers: 0, citations: 0 }
+    : { papers: size.papers - graph.paperCount, citations: size.citations - graph.citationCount };
+  return { graph, known: await readKnownPapers(store, graph), version, mark, leftOut };
 }
 
 async function readGraph(store: GraphStore): Promise<CitationGraph> {
@@ -28,7 +35,7 @@ async function readGraph(store: GraphStore): Promise<CitationGraph> {
   return (await inTurns(buildSteps(collector.finish()))).graph;
 }
 
-/** Compares the counts, which reveals changes that the store does not report: edits by hand, or a replaced database. */
+/** Compares the counts, which reveals papers and citations that were added or removed by hand. */
 export async function fitsStore({ graph, leftOut }: HeldGraph, store: GraphStore): Promise<boolean> {
   const { papers, citations } = await store.size();
   return papers === graph.paperCount + leftOut.papers && citations === graph.citationCount + leftOut.citations;

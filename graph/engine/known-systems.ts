@@ -1,16 +1,20 @@
 /** The systems that come with Stemma, their papers under the ids that they have in this graph. */
 
+import { distinctWords, papersWithWords, type WordIndex } from '../lineage/title-words.ts';
 import type { System } from '../model/system.ts';
 import type { GraphStore } from '../store/graph-store.ts';
-import { noIndex } from './names/title-index.ts';
 import { nextTurn } from './next-turn.ts';
 import { paperTitled } from './queries/search.ts';
 
 /**
  * Links to papers that the graph does not have stay as they are: by title.
- * @param index spares the search for titles that no paper can have
+ * @param index of the whole graph; spares the search for titles that no paper can have
  */
-export async function knownSystems(store: GraphStore, systems: readonly System[], index = noIndex): Promise<System[]> {
+export async function knownSystems(
+  store: GraphStore,
+  systems: readonly System[],
+  index?: WordIndex,
+): Promise<System[]> {
   const ids = new Set(systems.map(({ id }) => id));
   const named = new Set(
     systems.flatMap(({ paper, from, partition }) =>
@@ -18,9 +22,11 @@ export async function knownSystems(store: GraphStore, systems: readonly System[]
     ),
   );
   const papers = [...named].filter((name) => !ids.has(name));
+  const isLacking = (title: string) =>
+    index !== undefined && distinctWords(title).length > 0 && papersWithWords(index, title).length === 0;
   const found = new Map(await store.resolve(papers));
   for (const title of papers) {
-    if (found.has(title) || (await index.lacksTitle(title))) continue;
+    if (found.has(title) || isLacking(title)) continue;
     await nextTurn();
     const paper = await paperTitled(store, title);
     if (paper !== undefined) found.set(title, paper.id);

@@ -63,20 +63,18 @@ export function openEngine({
   const holder = new GraphHolder(store, snapshot, { maxCitations, scopeLimits });
   /** Of the whole collection. */
   const mainPaths = new VersionCache<MainPathAnswer>(8);
-  const titles = async (signal?: AbortSignal) => {
-    const onWhole: OnWholeGraph = (answer) => holder.consistently({ whole: wholeGraphOnly.subjects }, answer, signal);
-    return (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store);
-  };
   const systemsByVersion = new VersionCache<readonly System[]>(1);
   const systemsIn = ({ version }: Pick<LoadedGraph, 'version'>) =>
-    systemsByVersion.get(version, '', async () => knownSystems(store, systems, await titles()));
+    systemsByVersion.get(version, '', () => knownSystems(store, systems, holder.wordsAt(version)));
   const things = new VersionCache<NamedThings>(1);
   const namesOfGraph = async (signal: AbortSignal | undefined): Promise<GraphNames> => {
     const version = await store.version();
-    const named = await things.get(version, '', async () =>
-      NamedThings.of(store, await systemsIn({ version }), await holder.names()),
-    );
-    return new GraphNames(store, named, await titles(signal));
+    const named = await things.get(version, '', async () => {
+      const names = await holder.names();
+      return NamedThings.of(store, await systemsIn({ version }), names);
+    });
+    const onWhole: OnWholeGraph = (answer) => holder.consistently({ whole: wholeGraphOnly.subjects }, answer, signal);
+    return new GraphNames(store, named, (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store));
   };
   const clusters = clusterTurns(store, clusterElsewhere, () => holder.save());
   return {

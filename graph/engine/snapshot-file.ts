@@ -10,7 +10,7 @@ import type { HeldGraph } from './held-graph.ts';
 import { encodeSnapshot, openSnapshot } from './snapshot-bytes.ts';
 
 export interface SnapshotFile {
-  /** Returns what was last written for this store and library. It may be older than the store. */
+  /** Returns what was last written for this store. It may be older than the store. */
   read(): Promise<HeldGraph | undefined>;
   /** Writes in the background; a failure is a warning. */
   write(held: HeldGraph): void;
@@ -18,8 +18,8 @@ export interface SnapshotFile {
   settled(): Promise<void>;
 }
 
-/** Raise this with each change to the shape of `HeldGraph`. */
-const format = 6;
+/** Raise this with each change to the shape of `HeldGraph`, or to how its words, names and hashes are made. */
+const format = 7;
 /** Temporary files older than this were left by a killed process. */
 const abandonedMs = 3_600_000;
 
@@ -30,12 +30,11 @@ export function openSnapshotFile(
 ): SnapshotFile {
   const name = `${fingerprint(store)}.snapshot`;
   const file = join(folder, name);
-  const stamp = async () => `${fingerprint(store)} ${(await store.origin())?.library}`;
   let writing: Promise<void> = Promise.resolve();
 
   async function save(held: HeldGraph): Promise<void> {
     try {
-      const parts = encodeSnapshot({ stamp: await stamp(), held }, format);
+      const parts = encodeSnapshot({ stamp: name, held }, format);
       await mkdir(folder, { recursive: true });
       await replaceFile(folder, name, parts);
     } catch (error) {
@@ -48,7 +47,7 @@ export function openSnapshotFile(
       const bytes = await readIfThere(file, onWarning);
       if (bytes === undefined) return undefined;
       const opened = openSnapshot<{ stamp: string; held: HeldGraph }>(bytes, format);
-      if (opened.ok) return opened.value.stamp === (await stamp()) ? opened.value.held : undefined;
+      if (opened.ok) return opened.value.stamp === name ? opened.value.held : undefined;
       if (opened.reason !== undefined) onWarning(`The snapshot ${file} is ignored: ${opened.reason}.`);
       return undefined;
     },

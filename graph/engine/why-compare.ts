@@ -1,4 +1,4 @@
-/** What two subjects have in common, and on which more was built, in two sentences. */
+/** What two subjects have in common, and on which more was built. */
 import type { Comparison } from '../answers/comparison.ts';
 
 type Compared = Pick<Comparison, 'of' | 'and' | 'papers' | 'totals' | 'systems'>;
@@ -10,6 +10,9 @@ export function comparisonSummary({ of, and, papers, totals, systems }: Compared
   const papersOn = nameOf(totals.onlyFirst - totals.onlySecond);
   const systemsOn = nameOf(systems.onlyFirst.length - systems.onlySecond.length);
   const sentences = [topic === undefined ? '' : `both are about ${topic}`, builtOn(papersOn, systemsOn)];
+  // Dynamo uses vector clocks, but cites Lamport alone.
+  if (of.kind === 'topic' || and.kind === 'topic')
+    sentences.push('this counts citations: a paper may use a topic without citing its papers');
   return sentences
     .filter((sentence) => sentence !== '')
     .map((sentence) => `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`)

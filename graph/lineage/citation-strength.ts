@@ -92,7 +92,8 @@ export class CitationStrength {
         const mentions = former.#mentions?.[e] ?? 0;
         const kind = former.#kinds?.[e] ?? 0;
         const at = mentions === 0 && kind === 0 ? -1 : this.#find(citing, numberOf[referenceTargets[e]!]!);
-        if (at < 0) continue;
+        // What was read again wins.
+        if (at < 0 || this.#mentions?.[at] || this.#kinds?.[at]) continue;
         if (mentions > 0) {
           this.#mentions ??= new Uint8Array(citationCount);
           this.#weights ??= new Uint16Array(citationCount);

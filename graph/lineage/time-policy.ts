@@ -121,7 +121,7 @@ function firstsOfBlocks({ offsets, targets }: CompressedRows, state: Uint8Array)
 }
 
 /**
- * Row u: the papers that must be numbered after u. A citation set aside binds the other way round. Citations of earlier blocks are
+ * Row u: the papers that must be numbered after u. A citation set aside binds the other way round. Citations to papers in earlier blocks are
  * left out, because the order of the blocks satisfies them.
  */
 function precedenceRows({ offsets, targets }: CompressedRows, state: Uint8Array, firsts: Uint32Array): CompressedRows {

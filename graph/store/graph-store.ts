@@ -150,6 +150,11 @@ export interface GraphStore {
    * before. Null: the store does not know, and everything may be different.
    */
   changedSince(version: number): Promise<readonly string[] | null>;
+  /**
+   * A random text that was drawn when the store reached that version. It tells two histories apart that have the same numbers, as
+   * after an older copy of the database was put back. Null: not known, or not any more.
+   */
+  markOf(version: number): Promise<string | null>;
   stats(): Promise<StoreStats>;
   /** The two counts of `stats` that cost nothing however large the graph is. */
   size(): Promise<Pick<StoreStats, 'papers' | 'citations'>>;

@@ -43,7 +43,7 @@ const changes: GraphChanges = {
 /** Every node and relationship with its properties, without the server's own ids and the counter and notes of changes. */
 async function everything(driver: Driver): Promise<string[]> {
   const { records } = await driver.executeQuery(`
-    MATCH (n) RETURN labels(n)[0] AS what, n {.*, version: null, changedPapers: null, changedCounts: null, changedUpTo: null} AS own,
+    MATCH (n) RETURN labels(n)[0] AS what, n {.*, version: null, changedPapers: null, changedCounts: null, changedUpTo: null, marks: null} AS own,
       null AS start, null AS end
     UNION ALL MATCH (a)-[r]->(b) RETURN type(r) AS what, r {.*} AS own, a {.*, version: null} AS start, b {.*, version: null} AS end`);
   // The importer leaves out what is empty; it reads the same.

@@ -85,7 +85,9 @@ export async function clearDatabase(connection: Driver): Promise<void> {
 /** As a store is when it is opened for the first time, without making its indexes again. */
 export async function emptyGraph(connection: Driver): Promise<void> {
   await connection.executeQuery('MATCH (n) WHERE NOT n:Stemma DETACH DELETE n');
-  await connection.executeQuery('MATCH (s:Stemma) SET s.version = 0 REMOVE s.library, s.change, s.changedUpTo');
+  await connection.executeQuery(
+    'MATCH (s:Stemma) SET s.version = 0 REMOVE s.library, s.change, s.changedUpTo, s.marks',
+  );
 }
 
 export function connect({ url, user, password }: Neo4jAddress): Driver {

@@ -1,5 +1,5 @@
 /** What the words of all titles tell, where they are held: it spares most questions to the store's full text. */
-import { distinctWords, knownWords, papersWithWords } from '../../lineage/title-words.ts';
+import { knownWords, papersWithWords } from '../../lineage/title-words.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../loaded-graph.ts';
@@ -10,8 +10,6 @@ export interface TitleIndex {
   readonly papersOfWords: (text: string) => Promise<readonly string[]>;
   /** Papers whose titles have all words of the text; none when there are more than `most`. */
   readonly papersTitled: (text: string, most: number) => Promise<readonly string[]>;
-  /** Whether it is certain that no paper has this title. */
-  readonly lacksTitle: (title: string) => Promise<boolean>;
   /** Whether some title has the word. */
   readonly hasWord: (word: string) => Promise<boolean>;
 }
@@ -19,7 +17,6 @@ export interface TitleIndex {
 export const noIndex: TitleIndex = {
   papersOfWords: async () => [],
   papersTitled: async () => [],
-  lacksTitle: async () => false,
   hasWord: async () => false,
 };
 
@@ -43,11 +40,6 @@ export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
         const papers = papersWithWords((await facts([])).contents, text);
         return papers.length > most ? [] : Array.from(papers, (paper) => graph.ids.at(paper));
       }),
-    lacksTitle: (title) =>
-      onWhole(
-        async ({ facts }) =>
-          distinctWords(title).length > 0 && papersWithWords((await facts([])).contents, title).length === 0,
-      ),
     hasWord: (word) => onWhole(async ({ facts }) => knownWords((await facts([])).titles, word).length > 0),
   };
 }

@@ -30,7 +30,7 @@ import { isMissingIndex } from './errors.ts';
 import { cutExpansion, distinct, stepsToCitations } from './expansion.ts';
 import { decodeCitation, decodePaper, number, type Properties, text, toCitation } from './properties.ts';
 import { cypher } from './questions.ts';
-import { changedSince, recentChanges } from './recent-changes.ts';
+import { changedSince, markOf, recentChanges } from './recent-changes.ts';
 import { dropLookUps, makeLookUps, prepareSchema, removeNodes } from './schema.ts';
 import { textQueries } from './search.ts';
 import { drawAllAuthors } from './write-authors.ts';
@@ -109,6 +109,10 @@ class Neo4jStore implements GraphStore {
 
   async changedSince(version: number): Promise<readonly string[] | null> {
     return changedSince((await this.#connection.readNewest(recentChanges))[0], version);
+  }
+
+  async markOf(version: number): Promise<string | null> {
+    return markOf((await this.#connection.readNewest(recentChanges))[0], version);
   }
 
   async origin(): Promise<GraphOrigin | null> {

@@ -1,6 +1,7 @@
 /**
  * Notes on the `:Stemma` node which papers the last transactions were about, so that whoever holds the graph reads only these anew.
- * `changedPapers` has their ids, oldest first; `changedCounts` says how many belong to each of the last versions.
+ * `changedPapers` has their ids, oldest first; `changedCounts` says how many belong to each of the last versions. `marks` has
+ * the number of each of those versions with a random text.
  */
 import { int, type Record as Row } from 'neo4j-driver';
 import { changedPapers } from '../changed-papers.ts';
@@ -12,17 +13,19 @@ import type { Writing } from './writing.ts';
 const most = { papers: 5_000, versions: 100 } as const;
 
 export const recentChanges =
-  'MATCH (s:Stemma) RETURN s {.version, .changedPapers, .changedCounts, .changedUpTo} AS state';
+  'MATCH (s:Stemma) RETURN s {.version, .changedPapers, .changedCounts, .changedUpTo, .marks} AS state';
 const write = `MATCH (s:Stemma)
   SET s.version = s.version + 1, s.changedPapers = $papers, s.changedCounts = $counts
-  WITH s SET s.changedUpTo = s.version RETURN s.version AS version`;
+  WITH s SET s.changedUpTo = s.version, s.marks = $marks + (toString(toInteger(s.version)) + ' ' + randomUUID())
+  RETURN s.version AS version`;
 
 /** Counts a transaction that changed something. @returns the new version */
 export async function noteChange(writing: Writing, changes: GraphChanges): Promise<number> {
   const [state] = await writing.run(recentChanges);
   const kept = changes.clear === true ? [] : [...notesIn(state), [...changedPapers(changes)]].slice(-most.versions);
   while (kept.reduce((sum, { length }) => sum + length, 0) > most.papers) kept.shift();
-  const [row] = await writing.run(write, { papers: kept.flat(), counts: kept.map(({ length }) => int(length)) });
+  const marks = texts(state?.get('state').marks).slice(-most.versions);
+  const [row] = await writing.run(write, { marks, papers: kept.flat(), counts: kept.map(({ length }) => int(length)) });
   return row!.get('version');
 }
 
@@ -31,6 +34,11 @@ export function changedSince(row: Row | undefined, version: number): string[] | 
   const notes = notesIn(row);
   const behind = row?.get('state').version - version;
   return behind >= 0 && behind <= notes.length ? [...new Set(notes.slice(notes.length - behind).flat())] : null;
+}
+
+/** @param row of `recentChanges` */
+export function markOf(row: Row | undefined, version: number): string | null {
+  return texts(row?.get('state').marks).findLast((mark) => mark.startsWith(`${version} `)) ?? null;
 }
 
 /** The papers of each version; none when the notes or the version were edited by hand. */

@@ -1,4 +1,5 @@
 /** Which papers the last transactions were about, so that whoever holds the graph reads only these anew. */
+import { randomUUID } from 'node:crypto';
 import type { Connection } from '../../sqlite/connection.ts';
 import { idList } from '../../sqlite/documents.ts';
 import { changedPapers } from '../changed-papers.ts';
@@ -10,6 +11,8 @@ const transactionsKept = 500;
 
 /** @param version that the transaction has led to */
 export function noteChange(connection: Connection, version: number, changes: GraphChanges): void {
+  connection.run('INSERT OR REPLACE INTO version_marks VALUES (?, ?)', [version, randomUUID()]);
+  connection.run('DELETE FROM version_marks WHERE version < ?', [version - transactionsKept]);
   const papers = changedPapers(changes);
   if (changes.clear === true || papers.size > mostPapers) {
     connection.run('DELETE FROM recent_changes');
@@ -24,4 +27,8 @@ export function readChangedSince(connection: Connection, version: number, now: n
   const rows = connection.all<[string]>('SELECT papers FROM recent_changes WHERE version > ?', [version]);
   if (rows.length !== now - version) return null;
   return [...new Set(rows.flatMap(([papers]) => JSON.parse(papers) as string[]))];
+}
+
+export function readMark(connection: Connection, version: number): string | null {
+  return connection.get<[string]>('SELECT mark FROM version_marks WHERE version = ?', [version])?.[0] ?? null;
 }

@@ -78,4 +78,6 @@ const recentChanges = 'CREATE TABLE recent_changes (version INTEGER PRIMARY KEY,
 /** How many papers there are, and how many are stubs, is asked after every ingest. */
 const stubs = 'CREATE INDEX papers_by_stub ON papers (stub)';
 
-export const graphPart: SchemaPart = { name: 'graph', steps: [tables, recentChanges, stubs] };
+const versionMarks = 'CREATE TABLE version_marks (version INTEGER PRIMARY KEY, mark TEXT NOT NULL)';
+
+export const graphPart: SchemaPart = { name: 'graph', steps: [tables, recentChanges, stubs, versionMarks] };

@@ -17,7 +17,7 @@ import {
   readStats,
   resolvePapers,
 } from './read-papers.ts';
-import { readChangedSince } from './recent-changes.ts';
+import { readChangedSince, readMark } from './recent-changes.ts';
 import { graphPart } from './schema.ts';
 import { findCandidates, openWords } from './search-words.ts';
 import { citationStream, influenceStream, paperStream, type StreamKind, stream, topologyStream } from './streams.ts';
@@ -76,6 +76,10 @@ class SqliteStore implements GraphStore {
 
   async changedSince(version: number) {
     return readChangedSince(this.#connection, version, readVersion(this.#connection));
+  }
+
+  async markOf(version: number) {
+    return readMark(this.#connection, version);
   }
 
   async stats() {

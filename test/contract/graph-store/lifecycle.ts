@@ -60,9 +60,13 @@ export function lifecycleContract(use: Current): void {
   it('names the papers that changed since a version, and does not know after the graph was cleared', async () => {
     const { store } = use();
     const { version } = await store.apply(everything);
+    const mark = await store.markOf(version);
+    expect([typeof mark, await store.markOf(version + 1)]).toEqual(['string', null]);
     expect(await store.changedSince(version)).toSatisfy((papers) => papers === null || papers.length === 0);
     await store.apply({ papers: [storedPaper('c')], citations: [citation('c', 'b')] });
     await store.apply({ moves: [{ from: 'b', to: 'd' }], removePapers: ['a'] });
+    expect(await store.markOf(version)).toBe(mark);
+    expect([mark, null]).not.toContain(await store.markOf(version + 1));
     const changed = await store.changedSince(version);
     expect([...changed!].sort()).toEqual(['a', 'b', 'c', 'd']);
     await store.apply({ clear: true, papers: [storedPaper('e')] });

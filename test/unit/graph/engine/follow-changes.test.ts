@@ -74,6 +74,19 @@ describe('what is held of a graph', () => {
     );
   });
 
+  it('keeps what is known of a citation whose paper is merged into another reference', async () => {
+    const store = await storeWith({
+      papers: ['a', 'b', 'c'].map((name) => storedPaper({ id: name })),
+      citations: [
+        { citing: 'c', cited: 'a', sources: ['test'], mentions: 5 },
+        { citing: 'c', cited: 'b', sources: ['test'] },
+      ],
+    });
+    const held = await readAll(store);
+    const { version } = await store.apply({ moves: [{ from: 'a', to: 'b' }] });
+    expect(await followChanges(store, held, version)).toEqual(await readAll(store));
+  });
+
   it('is read whole when the store does not know what changed', async () => {
     const store = await storeWith({ papers: [storedPaper({ id: 'a' })] });
     const held = await readAll(store);

@@ -82,6 +82,25 @@ describe('the arrays', () => {
     expect(await descendantsOf(engine, parliament)).toContain(epaxos.id);
   });
 
+  it('are loaded a few times at most for a question about systems, however often the store changes', async () => {
+    const store = await storeWith(smallGraph);
+    const systems = Array.from({ length: 30 }, (_, at) => ({
+      ...{ id: `s${at}`, name: `S${at}`, aliases: [], year: null, kind: '', what: '', url: null, from: [] },
+      paper: `A missing title ${at}`,
+    }));
+    const engine = openEngine({ store, systems });
+    await engine.warmUp();
+    let loads = 0;
+    const changedSince = store.changedSince.bind(store);
+    store.changedSince = async (version) => {
+      await store.apply({ papers: [storedPaper({ id: `new${loads++}` })] });
+      return changedSince(version);
+    };
+    await store.apply(arrival);
+    await engine.systems({ text: 'Raft', kind: 'paper', papers: [raft] });
+    expect(loads).toBeLessThanOrEqual(3);
+  });
+
   it('that fail to load are loaded again by the next question', async () => {
     const store = await storeWith(smallGraph);
     let failing = true;
@@ -151,13 +170,10 @@ describe('the snapshot', () => {
     expect((await readFile(file)).equals(before)).toBe(false);
   });
 
-  it.each([
-    ['other citations', { ...smallGraph, citations: [] }],
-    ['another library', { ...smallGraph, origin: { library: 'other', change: 1 } }],
-  ])('is no base for the changes of a database with %s that took its place', async (_, other) => {
+  it('is no base for the changes of another database that took its place, though all counts agree', async () => {
     const { folder } = await written();
     for (const name of await readdir(folder)) if (!name.endsWith('.snapshot')) await rm(join(folder, name));
-    await (await storeWith(other, { folder })).apply(arrival);
+    await (await storeWith(smallGraph, { folder })).apply(arrival);
     const { engine, loads } = await reopened(folder);
     await engine.warmUp();
     expect(loads()).toBe(1);

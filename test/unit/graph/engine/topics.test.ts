@@ -64,3 +64,14 @@ it('divides a short list by its topics, not into the reference lists of its pape
   const found = clusters.map(({ terms, keyPapers }) => `${terms}: ${keyPapers.slice(0, 3).map(({ id }) => id)}`);
   expect(found.sort()).toEqual(['clocks: x,y,z', 'logs: a,b,c']);
 });
+
+it('takes a phrase that titles have for a topic, not for a typing error', async () => {
+  const papers = [
+    storedPaper({ id: 'system', title: 'Containers', shortNames: ['Swarm'] }),
+    ...[1, 2, 3].map((at) => storedPaper({ id: `p${at}`, title: `Task ${at} by particle swarm optimization` })),
+  ];
+  const engine = openEngine({ store: await storeWith({ papers }) });
+  expect(await engine.understand('what builds on particle swarm', { thisYear: 2026 })).toMatchObject({
+    question: { ask: 'descendants', of: { kind: 'topic', text: 'particle swarm' } },
+  });
+});
