@@ -7,17 +7,17 @@
  */
 import type { CitationGraph } from './citation-graph.ts';
 import { rowHolds } from './compressed-rows.ts';
-import { borrowScratch, returnScratch, type Scratch, takeStamps } from './scratch.ts';
+import { borrowScratch, returnScratch } from './scratch.ts';
 import { rowEnd, rowStart, type WalkRows, walkRows } from './walk-rows.ts';
 
 /** Counts the routes from `start` toward newer papers, to any of `ends`, up to `cap`. Routes may share their end. */
 export function countRoutes(graph: CitationGraph, start: number, ends: readonly number[], cap: number): number {
   const newer = [...new Set(ends)].filter((end) => end > start);
-  const visits = [borrowScratch(graph.paperCount), borrowScratch(graph.paperCount)] as const;
-  const flow = new RouteFlow(graph, start, newer, visits);
+  const scratch = borrowScratch(graph.paperCount);
+  const flow = new RouteFlow(graph, start, newer, scratch.seen);
   let count = newer.filter((end) => rowHolds(walkRows(graph, 'references', 'all'), end, start)).length;
   while (count < cap && flow.addRoute()) count++;
-  for (const scratch of visits) returnScratch(scratch);
+  returnScratch(scratch);
   return Math.min(count, cap);
 }
 
@@ -35,6 +35,9 @@ interface Front {
   readonly leavesBy: number;
   /** For papers on a route: their neighbour on the side where this front began. */
   readonly behind: ReadonlyMap<number, number>;
+  /** Each visited door, followed by the one from which it was reached. */
+  readonly steps: number[];
+  /** The visited doors that it goes on from. */
   readonly doors: number[];
   /** Doors that it has gone on from. */
   done: number;
@@ -48,14 +51,12 @@ class RouteFlow {
   readonly #start: number;
   readonly #ends: readonly number[];
   readonly #newest: number;
-  /** For entrances and for exits: which front has visited each, and from which door. */
-  readonly #visits: readonly [Scratch, Scratch];
+  /** By paper, two bits for each door: which front has visited it. All zero between searches. */
+  readonly #visits: Uint8Array;
   readonly #next = new Map<number, number>();
   readonly #previous = new Map<number, number>();
-  /** For entrances and for exits: the first of the two stamps of this search. */
-  #stamps: readonly number[] = [];
 
-  constructor(graph: CitationGraph, start: number, ends: readonly number[], visits: readonly [Scratch, Scratch]) {
+  constructor(graph: CitationGraph, start: number, ends: readonly number[], visits: Uint8Array) {
     this.#graph = graph;
     this.#start = start;
     this.#ends = ends;
@@ -65,19 +66,25 @@ class RouteFlow {
 
   /** Looks for one more route, and reroutes former ones if need be. */
   addRoute(): boolean {
-    this.#stamps = this.#visits.map((scratch) => takeStamps(scratch, 2));
     const up = this.#front(exit, [this.#start]);
     const down = this.#front(entrance, this.#ends);
+    const path = this.#meet(up, down);
+    for (const { steps } of [up, down]) for (let at = 0; at < steps.length; at += 2) this.#visits[steps[at]! >> 1] = 0;
+    this.#apply(path);
+    return path.length > 0;
+  }
+
+  /** Returns the doors of a path from the start to an end; none if the fronts do not meet. */
+  #meet(up: Front, down: Front): number[] {
     while (up.done < up.doors.length && down.done < down.doors.length) {
       const front = workAfterStep(up) <= workAfterStep(down) ? up : down;
       front.work = workAfterStep(front);
       const met = this.#step(front, front.doors[front.done++]!);
       if (met === undefined) continue;
       const [lower, upper] = front === up ? met : [met[1], met[0]];
-      this.#apply([...this.#wayBack(lower).reverse(), ...this.#wayBack(upper)]);
-      return true;
+      return [...wayBack(up, lower).reverse(), ...wayBack(down, upper)];
     }
-    return false;
+    return [];
   }
 
   #front(leavesBy: number, papers: readonly number[]): Front {
@@ -86,6 +93,7 @@ class RouteFlow {
       rows,
       leavesBy,
       behind: leavesBy === exit ? this.#previous : this.#next,
+      steps: [],
       doors: [],
       done: 0,
       work: 0,
@@ -124,20 +132,13 @@ class RouteFlow {
 
   /** Adds a door to the front, unless this front (`known`) or the other one (`met`) has been there. */
   #visit(front: Front, door: number, from: number): 'new' | 'known' | 'met' {
-    const { stamps, via } = this.#visits[door & 1]!;
-    const first = this.#stamps[door & 1]!;
-    if (stamps[door >> 1]! >= first) return stamps[door >> 1] === first + front.leavesBy ? 'known' : 'met';
-    stamps[door >> 1] = first + front.leavesBy;
-    via[door >> 1] = from;
+    const shift = (door & 1) << 1;
+    const visitor = (this.#visits[door >> 1]! >> shift) & 3;
+    if (visitor !== 0) return visitor === 1 + front.leavesBy ? 'known' : 'met';
+    this.#visits[door >> 1]! |= (1 + front.leavesBy) << shift;
+    front.steps.push(door, from);
     if ((door & 1) === front.leavesBy) front.doors.push(door);
     return 'new';
-  }
-
-  /** The doors from this one back to where its front began. */
-  #wayBack(door: number): number[] {
-    const way: number[] = [];
-    for (let at = door; at !== way.at(-1); at = this.#visits[at & 1]!.via[at >> 1]!) way.push(at);
-    return way;
   }
 
   /** Gives up the steps that the path takes backwards, then adds those that it takes forwards. */
@@ -157,4 +158,12 @@ class RouteFlow {
 function workAfterStep({ rows: { offsets }, doors, done, work }: Front): number {
   const paper = doors[done]! >> 1;
   return work + 1 + offsets[paper + 1]! - offsets[paper]!;
+}
+
+/** The doors from this one back to where its front began. */
+function wayBack({ steps }: Front, door: number): number[] {
+  const way = [door];
+  for (let at = steps.length - 2; at >= 0; at -= 2)
+    if (steps[at] === way[way.length - 1] && steps[at] !== steps[at + 1]) way.push(steps[at + 1]!);
+  return way;
 }
