@@ -13,8 +13,8 @@ import { type SizeName, sizes } from './scale/large-graphs.ts';
 import type { SizeReport } from './scale/measure-size.ts';
 import { sizeTable } from './scale/report.ts';
 
-const usage = `usage: npm run bench:scale -- [--size field|world] [--only WORDS] [--json]
-  --size   field: 360,000 papers; world: a million; both when not given
+const usage = `usage: npm run bench:scale -- [--size plain|field|world] [--only WORDS] [--json]
+  --size   plain: 360,000 papers; field: the same with authors and topics; world: a million; all when not given
   --only   only questions whose name has the words
   --json   the rows as JSON and nothing else`;
 

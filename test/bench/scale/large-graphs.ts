@@ -1,6 +1,7 @@
 /**
  * The graphs of `bench:scale`, each as a stream of papers: the real one around the surveys where a corpus has it, else one of the
- * copying model. What the files do not say (authors, most titles, topics, what readers noted) is made from a seed.
+ * copying model. What the files do not say (authors, most titles, topics, what readers noted) is made from a seed,
+ * except for `plain`: that is the real graph as the files have it.
  */
 import { join } from 'node:path';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
@@ -9,6 +10,7 @@ import { copyingModel, randomNumbers } from '../data/copying-model.ts';
 import { madeTitle, madeTopics, person, words } from '../data/made-words.ts';
 
 export const sizes = {
+  plain: { papers: 360_000, kept: 1 / 3, goal: { cpuMs: 50, memoryMb: 250 } },
   field: { papers: 360_000, kept: 1 / 3, goal: { cpuMs: 50, memoryMb: 250 } },
   world: { papers: 1_000_000, kept: 4 / 5, goal: { cpuMs: 200, memoryMb: 800 } },
 } as const;
@@ -36,7 +38,7 @@ interface Outline {
 const seed = 42;
 
 export function largeGraph(size: SizeName, corpus: string | undefined): LargeGraph {
-  const real = size === 'field' && corpus !== undefined ? readPapers(join(corpus, 'benchmarks')) : null;
+  const real = size !== 'world' && corpus !== undefined ? readPapers(join(corpus, 'benchmarks')) : null;
   if (real === null) {
     return {
       title: `made by the copying model, seed ${seed}`,
@@ -45,7 +47,24 @@ export function largeGraph(size: SizeName, corpus: string | undefined): LargeGra
     };
   }
   const outlines = real.map((paper) => ({ ...paper, id: `s2:${paper.id}` }));
-  return { title: 'around the surveys', papers: described(outlines), idOf: (place) => outlines[place]!.id };
+  const idOf = (place: number) => outlines[place]!.id;
+  return size === 'plain'
+    ? { title: 'around the surveys, as in the files', papers: undescribed(outlines), idOf }
+    : {
+        title: 'around the surveys, with made-up authors, topics and missing titles',
+        papers: described(outlines),
+        idOf,
+      };
+}
+
+function* undescribed(outlines: readonly Outline[]): Generator<PaperWithReferences> {
+  let place = 0;
+  for (const {
+    paper: { notes: _, ...paper },
+    references,
+  } of described(outlines)) {
+    yield { paper: { ...paper, title: outlines[place++]!.title ?? '', authors: [] }, references };
+  }
 }
 
 function* madeOutlines(size: SizeName): Generator<Outline> {

@@ -16,8 +16,10 @@ export class SubjectChooser {
   readonly #references: number[] = [];
   readonly #citations: number[] = [];
   readonly #beginnings = new Map<string, number>();
+  #hasTopics = false;
 
   add({ paper, references }: PaperWithReferences): void {
+    this.#hasTopics ||= paper.notes !== undefined;
     this.#references.push(references.length);
     for (const cited of references) this.#citations[cited] = (this.#citations[cited] ?? 0) + 1;
     const [first, second] = distinctWords(paper.title);
@@ -39,7 +41,10 @@ export class SubjectChooser {
     const largest = mostOf(topics, ([, titles]) => titles);
     return {
       papers: [...new Set(papers)].map(idOf),
-      topics: [...new Set([...largest, ...drawnFrom(topics)].map(([text]) => text)), ...carried.map(topicName)],
+      topics: [
+        ...new Set([...largest, ...drawnFrom(topics)].map(([text]) => text)),
+        ...(this.#hasTopics ? carried.map(topicName) : []),
+      ],
     };
   }
 }
