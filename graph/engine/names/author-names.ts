@@ -18,6 +18,8 @@ export interface NamedAuthor {
 
 export class AuthorNames {
   readonly #store: GraphStore;
+  /** By word. The readings of one question ask for the same again. */
+  readonly #found = new Map<string, Promise<readonly CountedPaper[]>>();
 
   constructor(store: GraphStore) {
     this.#store = store;
@@ -28,7 +30,7 @@ export class AuthorNames {
     const words = searchWords(text);
     if (words.length === 0 || words.length > 5) return [];
     const last = words.at(-1)!;
-    const papers = await this.#papersWith(last);
+    const papers = await this.#candidatesFor(last);
     const people = new Map<string, { names: string[]; papers: Set<CountedPaper> }>();
     for (const paper of papers) {
       for (const { name } of paper.authors) {
@@ -49,7 +51,7 @@ export class AuthorNames {
   async misspelt(text: string): Promise<string | undefined> {
     const words = searchWords(text);
     const word = words.at(-1);
-    if (word === undefined || (await this.#papersWith(word, 1)).length > 0) return undefined;
+    if (word === undefined || (await this.#candidatesFor(word)).length > 0) return undefined;
     for (let length = word.length - 1; length >= 3; length--) {
       const near = (await this.#papersWith(word.slice(0, length), nearPapers))
         .flatMap(({ authors }) => authors.map(({ name }) => name))
@@ -60,7 +62,21 @@ export class AuthorNames {
     return undefined;
   }
 
-  async #papersWith(word: string, limit = mostPapers): Promise<readonly CountedPaper[]> {
+  #candidatesFor(word: string): Promise<readonly CountedPaper[]> {
+    if (!this.#found.has(word)) this.#found.set(word, this.#readCandidates(word));
+    return this.#found.get(word)!;
+  }
+
+  /** Stops early for a frequent word that is in no name of its most cited papers, such as "learning". */
+  async #readCandidates(word: string): Promise<readonly CountedPaper[]> {
+    const ids = await this.#store.searchCandidates([word], { mode: 'all', limit: mostPapers });
+    const first = [...(await this.#store.papers(ids.slice(0, nearPapers))).values()];
+    const isName = first.some(({ authors }) => authors.some(({ name }) => searchWords(name).includes(word)));
+    if (ids.length === mostPapers && !isName) return first;
+    return [...first, ...(await this.#store.papers(ids.slice(nearPapers))).values()];
+  }
+
+  async #papersWith(word: string, limit: number): Promise<readonly CountedPaper[]> {
     const ids = await this.#store.searchCandidates([word], { mode: 'all', limit });
     return [...(await this.#store.papers(ids)).values()];
   }
