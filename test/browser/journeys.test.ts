@@ -30,8 +30,9 @@ test('what builds on Paxos: from the search box to the BibTeX of all of it', asy
   const download = page.waitForEvent('download');
   await tray(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
   const text = await readFile(await (await download).path(), 'utf8');
-  expect(text.match(/^@\w+\{/gm)).toHaveLength(81);
+  expect(text.match(/^@\w+\{/gm)).toHaveLength(84);
   expect(text).toMatch(/@article\{lamport1998part/);
+  expect(text).toContain('burrows2006chubby');
 });
 
 test('the same with the keyboard alone', async ({ page }) => {
@@ -47,7 +48,7 @@ test('the same with the keyboard alone', async ({ page }) => {
   await page.keyboard.press(' ');
   await expect(tray(page)).toContainText('1 selected');
   await page.keyboard.press('a');
-  await expect(tray(page)).toContainText('81 selected');
+  await expect(tray(page)).toContainText('84 selected');
   await page.keyboard.press('End');
   await expect(rows(page).last().getByRole('button')).toBeFocused();
   await page.keyboard.press('Enter');
