@@ -23,9 +23,10 @@ const cypher = {
   leaveVenues: `UNWIND $rows AS id MATCH (:Paper {id: id})-[r:PUBLISHED_IN]->(v:Venue)
     DELETE r WITH DISTINCT v WHERE NOT EXISTS { (v)<-[:PUBLISHED_IN]-() }
     DETACH DELETE v`,
+  /** Remove the id first: if this transaction renamed the paper, Neo4j's index would still find the deleted node. */
   remove: `UNWIND $rows AS id MATCH (p:Paper {id: id})
     OPTIONAL MATCH (i:Identifier)-[:IDENTIFIES]->(p) DETACH DELETE i
-    WITH DISTINCT p DETACH DELETE p RETURN count(*) AS removed`,
+    WITH DISTINCT p REMOVE p.id DETACH DELETE p RETURN count(*) AS removed`,
   rename: 'UNWIND $rows AS row MATCH (p:Paper {id: row.from}) SET p.id = row.to',
 
   nameStates: `UNWIND $rows AS row

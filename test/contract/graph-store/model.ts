@@ -161,6 +161,14 @@ async function checkDerived(store: GraphStore, model: Model): Promise<void> {
 }
 
 export function modelContract(use: Current, runs: number): void {
+  it('refuses a citation of a paper that the same call renames and removes', async () => {
+    const { store } = use();
+    await store.apply({ papers: [storedPaper('a'), storedPaper('b')] });
+    const citations = [{ citing: 'a', cited: 'c', sources: ['s2'] }];
+    const applied = store.apply({ moves: [{ from: 'b', to: 'c' }], removePapers: ['c'], citations });
+    await expect(applied).rejects.toMatchObject({ code: 'bad-input' });
+  });
+
   it('does what its definition says in any sequence of calls', async () => {
     const { store } = use();
     await fc.assert(
