@@ -114,7 +114,7 @@ export class Descent {
     return mentions >= (hasOrigin ? often : Math.min(often, Math.max(twice, this.#mostMentions)));
   }
 
-  /** Whether a paper that is used matters: the newer one introduces itself with it, or mentions it often by its own standard. */
+  /** Whether a use counts as descent: the newer paper mentions the older one only in its introduction or background, or often. */
   #dependsOn(older: number): boolean {
     const { strength } = this.#facts;
     const [mentions, weight] = [strength?.mentions(this.#newer, older), strength?.weight(this.#newer, older)];

@@ -31,7 +31,7 @@ export class ReferenceTitles {
     let common = 0;
     for (let e = ofPaper.offsets[older]!; e < ofPaper.offsets[older + 1]!; e++) {
       if (!titleHas(ofPaper, this.#paper, ofPaper.targets[e]!)) continue;
-      // Count only now: most titles share no word.
+      // Count the words only when two titles share one, which most do not.
       if (this.#filling !== fillings) this.#count();
       common += this.#weightOf(ofPaper.targets[e]!);
     }

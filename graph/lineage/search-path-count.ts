@@ -90,7 +90,7 @@ function countLeaving(rows: WalkRows, { method, arriving, leaving: { mantissas: 
   return total;
 }
 
-/** Does both with exponents. */
+/** Counts arriving and leaving paths with exponents, for totals of 2^512 and more. */
 function countScaled(rows: WalkRows, counts: Counts): SearchPathCounts {
   const { method, arriving, leaving, isTip } = counts;
   const one = { mantissa: 1, exponent: 0 };

@@ -34,7 +34,7 @@ export function similarPapers(graph: CitationGraph, paper: number, { limit = 20 
   const ordinary = citersOf(graph, paper).filter((citing) => referenceCount(graph, citing) <= surveyReferences);
   const citers = ordinary.length > 0 ? ordinary : citersOf(graph, paper);
   const best = withSums(graph, (scores) => {
-    // Keep both counts in one number, which halves the memory that is walked.
+    // Pack both counts into one number, so that one array is enough.
     addCoCitations(graph, citers, scores);
     addCouplings(graph, paper, scores, couplingUnit);
     const { papers, weights } = scores;

@@ -47,7 +47,7 @@ export function firstCommon(a: Uint32Array, b: Uint32Array): number | undefined 
   return a.find((number) => b[lowerBound(b, 0, b.length - 1, number)] === number);
 }
 
-/** `Math.max` for such numbers. */
+/** Returns the larger of two numbers below 2^31, without a branch. */
 export function larger(a: number, b: number): number {
   const lead = (a - b) | 0;
   return (a - (lead & (lead >> 31))) | 0;

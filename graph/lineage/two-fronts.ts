@@ -135,7 +135,7 @@ function step(front: Front, other: Front, bounds: Bounds, whole: boolean): boole
       else if (layers !== undefined && (layers[v]! <= lowLayer || layers[v]! >= highLayer)) continue;
       stamps[v] = stamp;
       queue[tail++] = v;
-      // The whole row is a good enough guess, and needs no look at the row itself.
+      // Estimate the next step from the offsets alone. This also counts citations that lineage sets aside.
       edges += rows.offsets[v + 1]! - rows.offsets[v]!;
     }
   }
