@@ -1,112 +1,71 @@
-/** Finds how a main path goes on from each paper: along the way with the heaviest sum. Of equal ways, the smaller number wins. */
-import type { LineageDag } from './lineage-dag.ts';
-import {
-  add,
-  compareScaled,
-  type ScaledNumbers,
-  scaledAt,
-  scaledNumbers,
-  scaleUp,
-  setScaled,
-  tieTolerance,
-} from './scaled-numbers.ts';
-import { type SearchPathCounts, searchPathWeight } from './search-path-count.ts';
-import { rowEnd, rowOf, rowStart, type WalkRows } from './walk-rows.ts';
+/** Finds how a main path goes on from a paper: along the way with the heaviest sum. Of equal ways, the smaller number wins. */
+import { add, compareScaled, scaledAt, scaledNumbers, setScaled, tieTolerance } from './scaled-numbers.ts';
+import { referencesIn, type SearchPathCounts, searchPathWeight, sumThrough } from './search-path-count.ts';
+import { rowEnd } from './walk-rows.ts';
 
-/** Stands where a path ends. */
-export const noPaper = -1;
+/** Follows the heaviest way toward older papers, from the paper down to a foundation. */
+export function wayToOlder(counts: SearchPathCounts, from: number): number[] {
+  const way = [from];
+  for (const paper of way) {
+    const heaviest = scaledAt(counts.below, 2 * (paper - counts.first) + 1);
+    const isHeaviest = (cited: number) => compareScaled(sumThrough(counts, paper, cited), heaviest) >= 0;
+    const next = referencesIn(counts, paper).find(isHeaviest);
+    if (next !== undefined) way.push(next);
+  }
+  return way;
+}
 
-export interface Continuations {
-  /** Per paper: the next one on the heaviest way. */
-  readonly next: Int32Array;
-  /** Per paper: the sum of the weights on that way. */
-  readonly sums: ScaledNumbers;
+/** Finds the heaviest way toward newer papers from each of the papers up to a tip. Takes a pass over the citations above them. */
+export function waysToNewer(counts: SearchPathCounts, papers: readonly number[]): Map<number, number[]> {
+  if (papers.length === 0) return new Map();
+  const oldest = Math.min(...papers);
+  // By number minus `oldest`: the next paper, or 0 at a tip.
+  const next = new Uint32Array(counts.first + counts.heights.length - oldest);
+  (counts.arePlain ? continuePlain : continueScaled)(counts, oldest, next);
+  return new Map(
+    papers.map((from) => {
+      const way = [from];
+      for (const paper of way) if (next[paper - oldest] !== 0) way.push(next[paper - oldest]!);
+      return [from, way];
+    }),
+  );
 }
 
 /** Ways are offered from the larger number to the smaller, so a later one wins if it is nearly as heavy. */
 const nearly = 1 - tieTolerance;
 
-/** Finds the heaviest way from each paper toward older ones, down to a foundation. */
-export function towardOlder({ paperCount, references }: LineageDag, counts: SearchPathCounts): Continuations {
-  const found = noContinuations(paperCount);
-  if (arePlain(counts, paperCount)) continueToOlder(references, counts, found);
-  else
-    for (let u = 0; u < paperCount; u++)
-      for (const cited of rowOf(references, u).toReversed()) offerScaled(counts, found, u, cited);
-  return found;
-}
-
-/** Finds the heaviest way toward newer papers, up to a tip, from each paper numbered `oldest` or above. */
-export function towardNewer(
-  { paperCount, references }: LineageDag,
-  counts: SearchPathCounts,
+function continuePlain(
+  { references, first, below, leaving }: SearchPathCounts,
   oldest: number,
-): Continuations {
-  const found = noContinuations(paperCount);
-  if (arePlain(counts, paperCount)) continueToNewer(references, counts, found, oldest);
-  else
-    for (let u = paperCount - 1; u > oldest; u--)
-      for (const cited of rowOf(references, u)) offerScaled(counts, found, cited, u);
-  return found;
-}
-
-function noContinuations(paperCount: number): Continuations {
-  return { next: new Int32Array(paperCount).fill(noPaper), sums: scaledNumbers(paperCount) };
-}
-
-/** Whether sums need no exponent: no weight exceeds the total, and no way has more citations than there are papers. */
-function arePlain({ total }: SearchPathCounts, paperCount: number): boolean {
-  return total.exponent === 0 && total.mantissa * paperCount < scaleUp;
-}
-
-function continueToOlder(
-  rows: WalkRows,
-  counts: SearchPathCounts,
-  { next, sums: { mantissas: sums } }: Continuations,
+  next: Uint32Array,
 ): void {
-  const { rowCount, targets } = rows;
-  const arriving = counts.arriving.mantissas;
-  for (let u = 0; u < rowCount; u++) {
-    const leaving = counts.leaving.mantissas[u]!;
-    const start = rowStart(rows, u);
-    let best = 0;
-    for (let e = rowEnd(rows, u) - 1; e >= start; e--) {
+  const { offsets, targets } = references;
+  const arriving = below.mantissas;
+  const sums = new Float64Array(next.length);
+  for (let u = oldest + next.length - 1; u > oldest; u--) {
+    const paths = leaving.mantissas[u - first]!;
+    if (paths === 0) continue;
+    const onward = sums[u - oldest]!;
+    const start = offsets[u]!;
+    for (let e = rowEnd(references, u) - 1; e >= start && targets[e]! >= oldest; e--) {
       const cited = targets[e]!;
-      const sum = leaving * arriving[cited]! + sums[cited]!;
-      if (sum < nearly * best) continue;
-      best = sum;
-      next[u] = cited;
-    }
-    sums[u] = best;
-  }
-}
-
-function continueToNewer(
-  rows: WalkRows,
-  counts: SearchPathCounts,
-  { next, sums: { mantissas: sums } }: Continuations,
-  oldest: number,
-): void {
-  const { rowCount, targets } = rows;
-  const arriving = counts.arriving.mantissas;
-  for (let u = rowCount - 1; u > oldest; u--) {
-    const leaving = counts.leaving.mantissas[u]!;
-    const onward = sums[u]!;
-    const start = rowStart(rows, u);
-    for (let e = rowEnd(rows, u) - 1; e >= start && targets[e]! >= oldest; e--) {
-      const cited = targets[e]!;
-      const sum = leaving * arriving[cited]! + onward;
-      if (sum < nearly * sums[cited]!) continue;
-      sums[cited] = sum;
-      next[cited] = u;
+      const sum = paths * arriving[2 * (cited - first)]! + onward;
+      if (sum < nearly * sums[cited - oldest]!) continue;
+      sums[cited - oldest] = sum;
+      next[cited - oldest] = u;
     }
   }
 }
 
-/** Lets the way from one paper go on to its neighbour, unless a heavier one is known. Computes with exponents. */
-function offerScaled(counts: SearchPathCounts, { next, sums }: Continuations, from: number, to: number): void {
-  const sum = add(searchPathWeight(counts, Math.max(from, to), Math.min(from, to)), scaledAt(sums, to));
-  if (compareScaled(sum, scaledAt(sums, from)) < 0) return;
-  setScaled(sums, from, sum);
-  next[from] = to;
+function continueScaled(counts: SearchPathCounts, oldest: number, next: Uint32Array): void {
+  const sums = scaledNumbers(next.length);
+  for (let u = oldest + next.length - 1; u > oldest; u--) {
+    if (counts.heights[u - counts.first] === 0) continue;
+    for (const cited of referencesIn(counts, u).filter((paper) => paper >= oldest)) {
+      const sum = add(searchPathWeight(counts, u, cited), scaledAt(sums, u - oldest));
+      if (compareScaled(sum, scaledAt(sums, cited - oldest)) < 0) continue;
+      setScaled(sums, cited - oldest, sum);
+      next[cited - oldest] = u;
+    }
+  }
 }

@@ -1,73 +1,10 @@
 /** Owns what lies between two papers: all that the newer one descends from and that itself builds on the older one. */
+
+import { larger } from './bits.ts';
 import type { CitationGraph } from './citation-graph.ts';
-import { borrowScratch, returnScratch, type Scratch } from './scratch.ts';
-import { larger } from './sorted-numbers.ts';
+import { borrowScratch, returnScratch } from './scratch.ts';
 import { checkPaper } from './two-fronts.ts';
 import { rowEnd, rowOf, type WalkRows, walkRows } from './walk-rows.ts';
-
-const ancestor = 1;
-const between = 2;
-
-/**
- * Papers on some lineage chain from `newer` down to `older`, both included, ascending; empty when there is none.
- *
- * Numbers are an order of lineage, so two sweeps over them do: down for what the newer paper descends from, up for what of that
- * descends from the older one. For many papers that is several times faster than to follow citations from each to the next.
- *
- * @throws StemmaError `bad-input` for a number that is no paper
- */
-export function papersBetween(graph: CitationGraph, newer: number, older: number): Uint32Array {
-  const list = (rows: WalkRows, { seen, queue }: Scratch) =>
-    queue.slice(0, listBetween(rows, newer, older, seen, queue));
-  return amongAncestors(graph, newer, older, list) ?? new Uint32Array();
-}
-
-/** Marks the ancestors of the newer paper in `seen`, and calls `read` if the older one is among them. */
-function amongAncestors<T>(
-  graph: CitationGraph,
-  newer: number,
-  older: number,
-  read: (rows: WalkRows, scratch: Scratch) => T,
-): T | undefined {
-  checkPaper(graph, newer);
-  checkPaper(graph, older);
-  if (newer < older) return undefined;
-  const rows = walkRows(graph, 'references', 'lineage');
-  const scratch = borrowScratch(graph.paperCount);
-  markAncestors(rows, newer, older, scratch.seen);
-  const result = scratch.seen[older] === ancestor ? read(rows, scratch) : undefined;
-  scratch.seen.fill(0, older, newer + 1);
-  returnScratch(scratch);
-  return result;
-}
-
-function markAncestors(rows: WalkRows, newer: number, older: number, marks: Uint8Array): void {
-  const { offsets, targets } = rows;
-  marks[newer] = ancestor;
-  for (let u = newer; u > older; u--) {
-    if (marks[u] === 0) continue;
-    const start = offsets[u]!;
-    for (let e = rowEnd(rows, u) - 1; e >= start && targets[e]! >= older; e--) marks[targets[e]!] = ancestor;
-  }
-}
-
-/** Lists the marked ancestors that descend from the older paper, and returns their number. */
-function listBetween(rows: WalkRows, newer: number, older: number, marks: Uint8Array, list: Uint32Array): number {
-  const { offsets, targets } = rows;
-  marks[older] = between;
-  list[0] = older;
-  let count = 1;
-  for (let u = older + 1; u <= newer; u++) {
-    if (marks[u] === 0) continue;
-    for (let e = rowEnd(rows, u) - 1; e >= offsets[u]! && targets[e]! >= older; e--) {
-      if (marks[targets[e]!] !== between) continue;
-      marks[u] = between;
-      list[count++] = u;
-      break;
-    }
-  }
-  return count;
-}
 
 /** All chains of citations from a newer paper down to an older one. */
 export interface Chains {
@@ -82,6 +19,9 @@ export interface Chains {
 
 /**
  * Lets `read` look at the chains, and takes their memory back afterwards. Returns undefined if there is no chain.
+ *
+ * Numbers are an order of lineage, so two sweeps do: down for the ancestors of the newer paper, up for those of them that descend
+ * from the older one.
  * @throws StemmaError `bad-input` for a number that is no paper
  */
 export function withChains<T>(
@@ -90,7 +30,15 @@ export function withChains<T>(
   older: number,
   read: (chains: Chains) => T,
 ): T | undefined {
-  return amongAncestors(graph, newer, older, (rows, { seen, pairs: lengths }) => {
+  checkPaper(graph, newer);
+  checkPaper(graph, older);
+  if (newer < older) return undefined;
+  const rows = walkRows(graph, 'references', 'lineage');
+  const scratch = borrowScratch(graph.paperCount);
+  const { seen, pairs: lengths } = scratch;
+  try {
+    markAncestors(rows, newer, older, seen);
+    if (seen[older] === 0) return undefined;
     measureChains(rows, newer, older, seen, lengths);
     return read({
       newer,
@@ -99,7 +47,20 @@ export function withChains<T>(
       shortestFrom: (paper) => far - lengths[2 * paper]!,
       longestFrom: (paper) => lengths[2 * paper + 1]! - 1,
     });
-  });
+  } finally {
+    seen.fill(0, older, newer + 1);
+    returnScratch(scratch);
+  }
+}
+
+function markAncestors(rows: WalkRows, newer: number, older: number, marks: Uint8Array): void {
+  const { offsets, targets } = rows;
+  marks[newer] = 1;
+  for (let u = newer; u > older; u--) {
+    if (marks[u] === 0) continue;
+    const start = offsets[u]!;
+    for (let e = rowEnd(rows, u) - 1; e >= start && targets[e]! >= older; e--) marks[targets[e]!] = 1;
+  }
 }
 
 /** Longer than any chain. */

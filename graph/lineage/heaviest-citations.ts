@@ -1,8 +1,6 @@
 /** Owns finding the citations of largest weight without weighing each: nearly all are lighter than the lightest kept one. */
-import type { LineageDag } from './lineage-dag.ts';
 import { compareScaled, type ScaledNumber } from './scaled-numbers.ts';
-import { type SearchPathCounts, searchPathWeight } from './search-path-count.ts';
-import { rowEnd, rowStart } from './walk-rows.ts';
+import { referencesIn, type SearchPathCounts, searchPathWeight } from './search-path-count.ts';
 
 export interface WeightedCitation {
   readonly citing: number;
@@ -16,28 +14,18 @@ export interface WeightedCitation {
  * No citation weighs more than all paths through its citing paper, since those through the cited one are part of them: most
  * papers are passed over whole.
  */
-export function heaviestCitations(dag: LineageDag, counts: SearchPathCounts, k: number): WeightedCitation[] {
+export function heaviestCitations(counts: SearchPathCounts, k: number): WeightedCitation[] {
   const kept: WeightedCitation[] = [];
-  const { references } = dag;
-  const { targets } = references;
-  const { mantissas: arriving, exponents: arrivingExponents } = counts.arriving;
-  const { mantissas: leaving, exponents: leavingExponents } = counts.leaving;
+  const [arriving, leaving] = [counts.below.mantissas, counts.leaving.mantissas];
   // A little less than the lightest kept weight, so that what is passed over is no tie either.
   let floor = 0;
-  let floorExponent = 0;
-  for (let citing = 0; citing < dag.paperCount; citing++) {
-    const factor = leaving[citing]!;
-    const exponent = floorExponent - leavingExponents[citing]!;
-    if (arriving[citing]! * factor < floor && arrivingExponents[citing] === exponent) continue;
-    const end = rowEnd(references, citing);
-    for (let e = rowStart(references, citing); e < end; e++) {
-      const cited = targets[e]!;
-      if (arriving[cited]! * factor < floor && arrivingExponents[cited] === exponent) continue;
+  for (let place = 0; place < leaving.length && k > 0; place++) {
+    if (arriving[2 * place]! * leaving[place]! <= floor) continue;
+    const citing = counts.first + place;
+    for (const cited of referencesIn(counts, citing)) {
       keep(kept, { citing, cited, weight: searchPathWeight(counts, citing, cited) }, k);
-      if (kept.length < k) continue;
-      floor = kept[k - 1]!.weight.mantissa * 0.999;
-      floorExponent = kept[k - 1]!.weight.exponent;
     }
+    if (counts.arePlain && kept.length === k) floor = kept[k - 1]!.weight.mantissa * 0.999;
   }
   return kept;
 }

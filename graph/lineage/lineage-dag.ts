@@ -2,9 +2,10 @@
  * Owns the part of the graph that methods on acyclic graphs run on: all of lineage, or what it looks like among some
  * papers, numbered anew from 0 in the same order.
  */
+
+import { bitCount } from './bits.ts';
 import type { CitationGraph } from './citation-graph.ts';
 import type { CompressedRows } from './compressed-rows.ts';
-import { borrowScratch, returnScratch, takeStamps } from './scratch.ts';
 import { asWalkRows, rowEnd, rowStart, type WalkRows, type Within, walkRows } from './walk-rows.ts';
 
 /** Acyclic: every reference has a smaller number than the paper that cites it. */
@@ -40,11 +41,7 @@ export interface CitationsAmong {
 /** The citations among some papers, as rows toward the cited ones. Cost: O(references of the papers). */
 export function citationsAmong(graph: CitationGraph, papers: ArrayLike<number>, within: Within): CitationsAmong {
   const sorted = ascending(papers);
-  const rows = walkRows(graph, 'references', within);
-  const scratch = borrowScratch(graph.paperCount);
-  const references = rowsAmong(rows, sorted, scratch.stamps, takeStamps(scratch, sorted.length));
-  returnScratch(scratch);
-  return { papers: sorted, references };
+  return { papers: sorted, references: rowsAmong(walkRows(graph, 'references', within), sorted) };
 }
 
 /** The same as a map from each paper to those that it cites, all ascending and numbered as in the graph. */
@@ -62,28 +59,54 @@ export function referencesAmong(graph: CitationGraph, some: ArrayLike<number>, w
   return references;
 }
 
-/** Stamps each paper with `first` plus its place, so that one look tells whether a cited paper belongs, and where. */
-function rowsAmong(rows: WalkRows, papers: Uint32Array, stamps: Uint32Array, first: number): CompressedRows {
-  let room = 1;
-  for (let place = 0; place < papers.length; place++) {
-    stamps[papers[place]!] = first + place;
-    room += rows.offsets[papers[place]! + 1]! - rows.offsets[papers[place]!]!;
+function rowsAmong(rows: WalkRows, papers: Uint32Array): CompressedRows {
+  // For each 32 papers: a bit for those that belong, and the place of the first of them. This fits into the processor's cache.
+  const places = new Int32Array(2 * ((rows.rowCount >>> 5) + 1));
+  const room = markPlaces(rows, papers, places);
+  const among = { offsets: new Uint32Array(papers.length + 1), targets: new Uint32Array(room + 1) };
+  copyMarked(rows, papers, places, among);
+  const targets = among.targets.subarray(0, among.offsets[papers.length]);
+  renumber(targets, places);
+  return { offsets: among.offsets, targets };
+}
+
+/** Returns the number of all references of the papers. */
+function markPlaces({ offsets }: WalkRows, papers: Uint32Array, places: Int32Array): number {
+  let references = 0;
+  for (let place = papers.length - 1; place >= 0; place--) {
+    const paper = papers[place]!;
+    places[2 * (paper >>> 5)]! |= 1 << paper;
+    places[2 * (paper >>> 5) + 1] = place;
+    references += offsets[paper + 1]! - offsets[paper]!;
   }
-  const offsets = new Uint32Array(papers.length + 1);
-  const targets = new Uint32Array(room);
-  const cited = rows.targets;
+  return references;
+}
+
+function copyMarked(
+  rows: WalkRows,
+  papers: Uint32Array,
+  places: Int32Array,
+  { offsets, targets }: CompressedRows,
+): void {
+  const all = rows.targets;
   let size = 0;
   for (let place = 0; place < papers.length; place++) {
-    const end = rowEnd(rows, papers[place]!);
-    for (let e = rowStart(rows, papers[place]!); e < end; e++) {
-      const found = (stamps[cited[e]!]! - first) | 0;
-      // Write in any case, and move on unless it is negative.
-      targets[size] = found;
-      size += ~found >>> 31;
+    const end = rowEnd(rows, papers[place]!) | 0;
+    for (let e = rowStart(rows, papers[place]!) | 0; e < end; e++) {
+      const cited = all[e]!;
+      // Write in any case, and move on if it belongs.
+      targets[size] = cited;
+      size += (places[(cited >>> 5) << 1]! >>> cited) & 1;
     }
     offsets[place + 1] = size;
   }
-  return { offsets, targets: targets.subarray(0, size) };
+}
+
+function renumber(papers: Uint32Array, places: Int32Array): void {
+  for (let e = 0; e < papers.length; e++) {
+    const at = (papers[e]! >>> 5) << 1;
+    papers[e] = places[at + 1]! + bitCount(places[at]! & ~(-1 << papers[e]!));
+  }
 }
 
 /** The distinct papers in order; most callers have them so. */

@@ -3,62 +3,43 @@
  *
  * The global path: Hummon and Doreian (1989), Batagelj (2003). Key routes: J. S. Liu and L. Y. Y. Lu (2012), "An
  * integrated approach for main path analysis", doi:10.1002/asi.21692: begin with the heaviest citations and extend each both ways,
- * so that none of them is missed. Ties within 1e-12 go to the smaller citing, then the smaller cited number.
+ * so that none of them is missed. Ties within 1e-12 go to the main path, then to the smaller number.
  */
-import { noPaper, towardNewer, towardOlder } from './best-continuations.ts';
+import { waysToNewer, wayToOlder } from './best-continuations.ts';
 import { heaviestCitations, type WeightedCitation } from './heaviest-citations.ts';
-import type { LineageDag } from './lineage-dag.ts';
-import { add, compareScaled, type ScaledNumber, scaledAt } from './scaled-numbers.ts';
-import { type SearchPathCounts, searchPathWeight } from './search-path-count.ts';
+import { compareScaled, scaledAt } from './scaled-numbers.ts';
+import type { SearchPathCounts } from './search-path-count.ts';
 
-export interface MainPath {
-  /** Oldest first, each cited by the next; numbers of the dag. Empty when the dag has no citation. */
-  readonly papers: readonly number[];
-  /** Sum over its citations. */
-  readonly weight: ScaledNumber;
+/** Finds the path from a foundation to a tip with the largest sum of weights; empty if there is no citation. */
+export function globalMainPath(counts: SearchPathCounts): number[] {
+  const tip = heaviestTip(counts);
+  return tip < 0 ? [] : wayToOlder(counts, counts.first + tip).reverse();
 }
 
-/** The path from a foundation to a tip with the largest sum of weights. */
-export function globalMainPath(
-  dag: LineageDag,
-  counts: SearchPathCounts,
-  { next, sums } = towardOlder(dag, counts),
-): MainPath {
+function heaviestTip({ isTip, below, arePlain }: SearchPathCounts): number {
   let tip = -1;
-  for (let u = 0; u < dag.paperCount; u++) {
-    if (counts.isTip[u] === 0 || next[u] === noPaper) continue;
-    if (tip < 0 || compareScaled(scaledAt(sums, u), scaledAt(sums, tip)) > 0) tip = u;
+  let heaviest = { mantissa: 0, exponent: 0 };
+  for (let place = 0; place < isTip.length; place++) {
+    if ((arePlain && below.mantissas[2 * place + 1]! <= heaviest.mantissa) || isTip[place] === 0) continue;
+    if (compareScaled(scaledAt(below, 2 * place + 1), heaviest) <= 0) continue;
+    tip = place;
+    heaviest = scaledAt(below, 2 * place + 1);
   }
-  return weighed(counts, tip < 0 ? [] : follow(next, tip).reverse());
+  return tip;
 }
 
-/**
- * The k heaviest citations, each extended to a foundation and a tip, in the order of their weight. Several may give the
- * same path.
- */
+/** Extends each of the k heaviest citations to a foundation and a tip, the heaviest first. Several may give the same path. */
 export function keyRoutes(
-  dag: LineageDag,
   counts: SearchPathCounts,
   k: number,
-  older = towardOlder(dag, counts),
-): { readonly key: WeightedCitation; readonly path: MainPath }[] {
-  const keys = heaviestCitations(dag, counts, k);
-  if (keys.length === 0) return [];
-  const newer = towardNewer(dag, counts, Math.min(...keys.map(({ citing }) => citing)));
-  return keys.map((key) => ({
-    key,
-    path: weighed(counts, [...follow(older.next, key.cited).reverse(), ...follow(newer.next, key.citing)]),
-  }));
-}
-
-function follow(next: Int32Array, from: number): number[] {
-  const papers = [from];
-  for (let u = next[from]!; u !== noPaper; u = next[u]!) papers.push(u);
-  return papers;
-}
-
-function weighed(counts: SearchPathCounts, papers: readonly number[]): MainPath {
-  let weight: ScaledNumber = { mantissa: 0, exponent: 0 };
-  for (let i = 1; i < papers.length; i++) weight = add(weight, searchPathWeight(counts, papers[i]!, papers[i - 1]!));
-  return { papers, weight };
+  main = globalMainPath(counts),
+): { readonly key: WeightedCitation; readonly papers: readonly number[] }[] {
+  const keys = heaviestCitations(counts, k);
+  // From a paper on the main path, no way is heavier than the rest of that path.
+  const aside = keys.map(({ citing }) => citing).filter((paper) => !main.includes(paper));
+  const ways = waysToNewer(counts, aside);
+  const upTo = (paper: number) =>
+    main.includes(paper) ? main.slice(0, main.indexOf(paper) + 1) : wayToOlder(counts, paper).reverse();
+  const from = (paper: number) => ways.get(paper) ?? main.slice(main.indexOf(paper));
+  return keys.map((key) => ({ key, papers: [...upTo(key.cited), ...from(key.citing)] }));
 }

@@ -1,10 +1,9 @@
 /** Puts together what readers get as main paths: the global one, the key routes, and the longest chains. Papers are numbered as in the graph. */
-import { towardOlder } from './best-continuations.ts';
 import { criticalPapers } from './criticality.ts';
-import { graphNumber, type LineageDag } from './lineage-dag.ts';
+import { graphNumber } from './lineage-dag.ts';
 import { globalMainPath, keyRoutes } from './main-path.ts';
 import { log10Of, ratio } from './scaled-numbers.ts';
-import { type SearchPathMethod, searchPathCounts, searchPathWeight } from './search-path-count.ts';
+import { type Collection, type SearchPathMethod, searchPathCounts, searchPathWeight } from './search-path-count.ts';
 import type { Steps } from './steps.ts';
 
 export interface MainPathCitation {
@@ -22,20 +21,18 @@ export interface MainPaths {
   /** Those of the main path, then the others of the routes, by citing and cited paper. */
   readonly citations: readonly MainPathCitation[];
   readonly critical: { readonly length: number; readonly papers: readonly number[] };
-  /** The decimal logarithm of how many search paths there are. */
-  readonly log10Paths: number;
+  /** `log10Paths`: the decimal logarithm of how many search paths there are. */
+  readonly collection: { readonly papers: number; readonly citations: number; readonly log10Paths: number };
 }
 
 /** @param routeCount how many of the heaviest citations to extend */
-export function* mainPaths(dag: LineageDag, method: SearchPathMethod, routeCount: number): Steps<MainPaths> {
-  const counts = searchPathCounts(dag, method);
+export function* mainPaths(dag: Collection, method: SearchPathMethod, routeCount: number): Steps<MainPaths> {
+  const counts = yield* searchPathCounts(dag, method);
   yield;
-  const older = towardOlder(dag, counts);
-  const main = globalMainPath(dag, counts, older).papers;
+  const main = globalMainPath(counts);
+  const routes = distinct(keyRoutes(counts, routeCount, main), ({ papers }) => papers.join());
   yield;
-  const routes = distinct(keyRoutes(dag, counts, routeCount, older), ({ path }) => path.papers.join());
-  yield;
-  const critical = criticalPapers(dag);
+  const critical = criticalPapers(counts);
   const inGraph = (papers: ArrayLike<number>) => Array.from(papers, (paper) => graphNumber(dag, paper));
   const citation = (citing: number, cited: number): MainPathCitation => ({
     citing: graphNumber(dag, citing),
@@ -44,14 +41,14 @@ export function* mainPaths(dag: LineageDag, method: SearchPathMethod, routeCount
   });
   const stepsOf = (path: readonly number[]) => path.slice(1).map((citing, at) => citation(citing, path[at]!));
   const others = routes
-    .flatMap(({ path }) => stepsOf(path.papers))
+    .flatMap(({ papers }) => stepsOf(papers))
     .sort((a, b) => a.citing - b.citing || a.cited - b.cited);
   return {
     main: inGraph(main),
-    routes: routes.map(({ key, path }) => ({ key: citation(key.citing, key.cited), papers: inGraph(path.papers) })),
+    routes: routes.map(({ key, papers }) => ({ key: citation(key.citing, key.cited), papers: inGraph(papers) })),
     citations: distinct([...stepsOf(main), ...others], ({ citing, cited }) => `${citing} ${cited}`),
     critical: { length: critical.longest, papers: inGraph(critical.papers) },
-    log10Paths: log10Of(counts.total),
+    collection: { papers: counts.paperCount, citations: counts.citationCount, log10Paths: log10Of(counts.total) },
   };
 }
 

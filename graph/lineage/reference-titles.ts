@@ -2,7 +2,7 @@
  * How much the title of one paper is like those of its references: cosines in which a word counts by its rarity in the field and
  * among the references, squared.
  */
-import { larger } from './sorted-numbers.ts';
+import { larger } from './bits.ts';
 import { type TitleWords, titleHas } from './title-words.ts';
 
 /** Working memory, filled for one paper at a time. By word: `base` plus the references that have it; less than `base` means none. */

@@ -46,14 +46,3 @@ export function firstCommon(a: Uint32Array, b: Uint32Array): number | undefined 
   if (a.length > b.length) return firstCommon(b, a);
   return a.find((number) => b[lowerBound(b, 0, b.length - 1, number)] === number);
 }
-
-/** Returns the larger of two numbers below 2^31, without a branch. */
-export function larger(a: number, b: number): number {
-  const lead = (a - b) | 0;
-  return (a - (lead & (lead >> 31))) | 0;
-}
-
-/** The smallest of up to 32 numbers that are given as bits. */
-export function lowestBit(bits: number): number {
-  return 31 - Math.clz32(bits & -bits);
-}

@@ -1,5 +1,5 @@
 /**
- * Owns telling essential citations from those that a chain of others implies, and counting all ancestors of all papers.
+ * Owns telling essential citations from those that a chain of others implies.
  *
  * The transitive reduction of an acyclic graph is unique (A. V. Aho, M. R. Garey, J. D. Ullman 1972, "The transitive
  * reduction of a directed graph", doi:10.1137/0201008). Bit sets of ancestors are kept for one tile of papers at a time, the
@@ -21,27 +21,16 @@ const unrolled = 4;
  */
 export function transitiveReduction(dag: LineageDag): Uint8Array {
   const essential = new Uint8Array(dag.references.targets.length);
-  eachTile(dag, essential, undefined);
-  return essential;
-}
-
-/** How many ancestors each paper has, itself not counted. Exact; cost and memory as `transitiveReduction`. */
-export function ancestorCounts(dag: LineageDag): Uint32Array {
-  const counts = new Uint32Array(dag.paperCount);
-  eachTile(dag, new Uint8Array(dag.references.targets.length), counts);
-  return counts;
-}
-
-function eachTile(dag: LineageDag, essential: Uint8Array, counts: Uint32Array | undefined): void {
   const count = dag.paperCount;
   const affordable = Math.floor(tileBudgetWords / Math.max(1, count) / unrolled) * unrolled;
-  const words = Math.max(smallestTileWords, Math.min(largestTileWords, affordable));
+  const needed = Math.ceil(count / 32 / unrolled) * unrolled;
+  const words = Math.max(smallestTileWords, Math.min(largestTileWords, affordable, needed));
   const width = words * 32;
   const tile: Tile = { words, bits: new Int32Array(count * words), isFilled: new Uint8Array(count) };
   for (let first = Math.floor(Math.max(0, count - 1) / width) * width; first >= 0; first -= width) {
     reduceTile(dag, essential, tile, first);
-    if (counts !== undefined) countBits(tile, first, counts);
   }
+  return essential;
 }
 
 /** Ancestors, within one range of numbers, of all papers from the first of the range on; rows count from there. */
@@ -98,20 +87,5 @@ function addRow({ words, bits, isFilled }: Tile, row: number, added: number): vo
     bits[to + 1] = bits[to + 1]! | bits[from + 1]!;
     bits[to + 2] = bits[to + 2]! | bits[from + 2]!;
     bits[to + 3] = bits[to + 3]! | bits[from + 3]!;
-  }
-}
-
-function countBits({ words, bits, isFilled }: Tile, first: number, counts: Uint32Array): void {
-  for (let u = first; u < counts.length; u++) {
-    if (isFilled[u - first] === 0) continue;
-    const own = (u - first) * words;
-    let sum = 0;
-    for (let w = own; w < own + words; w++) {
-      let x = bits[w]!;
-      x -= (x >>> 1) & 0x55555555;
-      x = (x & 0x33333333) + ((x >>> 2) & 0x33333333);
-      sum += Math.imul((x + (x >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
-    }
-    counts[u]! += sum;
   }
 }

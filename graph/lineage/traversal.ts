@@ -7,10 +7,11 @@
  */
 import type { LineageDirection } from '../model/citation.ts';
 import { StemmaError } from '../model/errors.ts';
+import { lowestBit } from './bits.ts';
 import type { CitationGraph } from './citation-graph.ts';
 import { rowHolds } from './compressed-rows.ts';
 import { borrowScratch, returnScratch } from './scratch.ts';
-import { firstCommon, lowestBit } from './sorted-numbers.ts';
+import { firstCommon } from './sorted-numbers.ts';
 import { opposite, rowEnd, rowOf, rowStart, toNeighbours, type WalkRows, type Within, walkRows } from './walk-rows.ts';
 
 export interface TraversalOptions {

@@ -1,7 +1,7 @@
 /**
  * Owns the search from both ends: level by level from a paper along references and from another along citations, always the
  * side with fewer citations to look at, until they meet. In lineage numbers bound it: no way from `from` to `to` leaves
- * the numbers between them, nor (with layers) the layers between theirs.
+ * the numbers between them.
  */
 import { StemmaError } from '../model/errors.ts';
 import type { CitationGraph } from './citation-graph.ts';
@@ -11,8 +11,6 @@ import { rowEnd, rowLength, rowStart, type WalkRows, type Within, walkRows } fro
 export interface PathOptions {
   /** Default `lineage`. */
   readonly within?: Within;
-  /** Of `layers.ts`, for the whole lineage of this graph: makes searches in lineage faster and changes no answer. */
-  readonly layers?: Uint32Array;
 }
 
 /** One side of the search. */
@@ -54,8 +52,7 @@ export function withFronts<T>(
   const backward = openFront(walkRows(graph, 'citations', within), to);
   try {
     const bounds = within === 'lineage' ? { low: to, high: from } : { low: 0, high: graph.paperCount };
-    const layers = within === 'lineage' ? options.layers : undefined;
-    const distance = meet(forward, backward, from, to, bounds, layers, options.whole);
+    const distance = meet(forward, backward, from, to, bounds, options.whole);
     return read({ forward, backward, distance });
   } finally {
     returnScratch(forward.scratch);
@@ -76,23 +73,9 @@ function openFront(rows: WalkRows, paper: number): Front {
   return { rows, scratch, first, levelEnds: [1], edges: rowLength(rows, paper) };
 }
 
-function meet(
-  forward: Front,
-  backward: Front,
-  from: number,
-  to: number,
-  range: { readonly low: number; readonly high: number },
-  layers: Uint32Array | undefined,
-  whole: boolean,
-): number {
+function meet(forward: Front, backward: Front, from: number, to: number, bounds: Bounds, whole: boolean): number {
   if (from === to) return 0;
-  if (range.low > range.high || (layers !== undefined && layers[from]! <= layers[to]!)) return -1;
-  const bounds: Bounds = {
-    ...range,
-    layers,
-    lowLayer: layers === undefined ? 0 : layers[to]!,
-    highLayer: layers === undefined ? 0 : layers[from]!,
-  };
+  if (bounds.low > bounds.high) return -1;
   while (forward.edges > 0 && backward.edges > 0) {
     const [front, other] = forward.edges <= backward.edges ? [forward, backward] : [backward, forward];
     if (step(front, other, bounds, whole)) return forward.levelEnds.length + backward.levelEnds.length - 2;
@@ -104,9 +87,6 @@ function meet(
 interface Bounds {
   readonly low: number;
   readonly high: number;
-  readonly layers: Uint32Array | undefined;
-  readonly lowLayer: number;
-  readonly highLayer: number;
 }
 
 /** One level of one side. Says whether the other side was met. */
@@ -117,7 +97,7 @@ function step(front: Front, other: Front, bounds: Bounds, whole: boolean): boole
   const first = front.first;
   const otherStamps = other.scratch.stamps;
   const otherFirst = other.first;
-  const { low, high, layers, lowLayer, highLayer } = bounds;
+  const { low, high } = bounds;
   const stamp = first + front.levelEnds.length;
   const levelEnd = front.levelEnds.at(-1)!;
   let tail = levelEnd;
@@ -132,7 +112,6 @@ function step(front: Front, other: Front, bounds: Bounds, whole: boolean): boole
       if (v > high) break;
       if (stamps[v]! >= first) continue;
       if (otherStamps[v]! >= otherFirst) met = true;
-      else if (layers !== undefined && (layers[v]! <= lowLayer || layers[v]! >= highLayer)) continue;
       stamps[v] = stamp;
       queue[tail++] = v;
       // Estimate the next step from the offsets alone. This also counts citations that lineage sets aside.

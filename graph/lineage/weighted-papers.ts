@@ -3,9 +3,10 @@
  * array as long as the graph beside a list of the papers that were touched, and only those are cleared. The arrays are kept
  * between calls.
  */
+
+import { lowestBit } from './bits.ts';
 import type { CitationGraph } from './citation-graph.ts';
 import { topPapers } from './ranked-papers.ts';
-import { lowestBit } from './sorted-numbers.ts';
 
 export type PaperWeight = readonly [paper: number, weight: number];
 

@@ -4,11 +4,10 @@
  * is.
  */
 import type { MainPathAnswer, MainPathQuery, WeighedCitation } from '../../answers/paths.ts';
-import { papersBetween } from '../../lineage/between.ts';
 import { recordedPapers } from '../../lineage/citation-graph.ts';
-import { identity } from '../../lineage/compressed-rows.ts';
-import { lineageAmong } from '../../lineage/lineage-dag.ts';
+import { lineageAmong, lineageDag } from '../../lineage/lineage-dag.ts';
 import { type MainPathCitation, mainPaths } from '../../lineage/main-paths.ts';
+import type { Collection } from '../../lineage/search-path-count.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { completenessOf } from '../completeness.ts';
 import { findPaper, findPapers } from '../find-papers.ts';
@@ -26,10 +25,8 @@ export async function mainPathOf(
   query: MainPathQuery,
   signal: AbortSignal | undefined,
 ): Promise<MainPathAnswer> {
-  const { graph } = loaded;
-  const dag = lineageAmong(graph, await collection(store, loaded, query));
-  const { main, routes, citations, critical, log10Paths } = await inTurns(
-    mainPaths(dag, query.weights, query.routes),
+  const { main, routes, citations, critical, collection } = await inTurns(
+    mainPaths(await collectionOf(store, loaded, query), query.weights, query.routes),
     signal,
   );
   const onLongest = critical.papers.slice(0, criticalShown);
@@ -46,7 +43,7 @@ export async function mainPathOf(
   const all = papers.all();
   return {
     query,
-    collection: { papers: dag.paperCount, citations: dag.references.targets.length, log10Paths },
+    collection,
     main: papers.ids(main),
     routes: routes.map((route) => ({ key: withIds(route.key), papers: papers.ids(route.papers) })),
     weights: citations.map(withIds),
@@ -58,12 +55,14 @@ export async function mainPathOf(
   };
 }
 
-async function collection(store: GraphStore, loaded: LoadedGraph, query: MainPathQuery): Promise<ArrayLike<number>> {
+async function collectionOf(store: GraphStore, loaded: LoadedGraph, query: MainPathQuery): Promise<Collection> {
+  const { graph } = loaded;
   if (query.between !== undefined) {
     const ends = await Promise.all(query.between.map((id) => findPaper(store, id)));
     const [older, newer] = ends.map(({ id }) => numberOf(loaded, id)).sort((a, b) => a - b);
-    return papersBetween(loaded.graph, newer!, older!);
+    return { ...lineageDag(graph), between: [older!, newer!] };
   }
-  if (query.ids.length > 0) return (await findPapers(store, query.ids)).map(({ id }) => numberOf(loaded, id));
-  return query.stubs ? identity(loaded.graph.paperCount) : recordedPapers(loaded.graph);
+  if (query.ids.length === 0) return query.stubs ? lineageDag(graph) : lineageAmong(graph, recordedPapers(graph));
+  const named = (await findPapers(store, query.ids)).map(({ id }) => numberOf(loaded, id));
+  return lineageAmong(graph, named);
 }

@@ -1,4 +1,5 @@
 /** Measures what only lineage asks: main paths, criticality, essential citations. */
+
 import { buildGraph } from '../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
 import { criticalPapers } from '../../../graph/lineage/criticality.ts';
@@ -6,10 +7,10 @@ import { heaviestCitations } from '../../../graph/lineage/heaviest-citations.ts'
 import { type LineageDag, lineageAmong, lineageDag } from '../../../graph/lineage/lineage-dag.ts';
 import { keyRoutes } from '../../../graph/lineage/main-path.ts';
 import { tieTolerance } from '../../../graph/lineage/scaled-numbers.ts';
-import { searchPathCounts } from '../../../graph/lineage/search-path-count.ts';
 import { transitiveReduction } from '../../../graph/lineage/transitive-reduction.ts';
 import { traverse } from '../../../graph/lineage/traversal.ts';
 import { rowLength, rowOf } from '../../../graph/lineage/walk-rows.ts';
+import { countsOf } from '../../support/search-paths.ts';
 import type { Recorder } from './recorder.ts';
 
 const rankedCitations = 1000;
@@ -19,12 +20,11 @@ export function measureLineage(recorder: Recorder): void {
   const { graph, questions } = recorder;
   const dag = lineageDag(graph);
   recorder.measure('main-paths', () => {
-    const counts = searchPathCounts(dag, 'spc');
-    criticalPapers(dag);
-    return keyRoutes(dag, counts, 10).length;
+    const counts = countsOf(dag, 'spc');
+    criticalPapers(counts);
+    return keyRoutes(counts, 10).length;
   });
-  recorder.measure('search-path-counts', () => void searchPathCounts(dag, 'spc'));
-  recorder.measure('criticality', () => void criticalPapers(dag));
+  recorder.measure('search-path-counts', () => void countsOf(dag, 'spc'));
   if (recorder.wants('exact-ranking')) recorder.figure('rankedUnlikeExact', citationsRankedUnlikeExact(dag));
   recorder.measure('reduction', () => countOnes(transitiveReduction(dag)));
   // The widest walk there is: from the oldest papers that have citations at all, over every citation that they lead to.
@@ -68,7 +68,7 @@ function oldestFoundations({ references }: LineageDag): number[] {
 function citationsRankedUnlikeExact(dag: LineageDag): number {
   const { arriving, leaving } = exactCounts(dag);
   const weigh = (citing: number, cited: number): bigint => arriving[cited]! * leaving[citing]!;
-  const ours = heaviestCitations(dag, searchPathCounts(dag, 'spc'), rankedCitations);
+  const ours = heaviestCitations(countsOf(dag, 'spc'), rankedCitations);
   const exact: bigint[] = [];
   for (let citing = 0; citing < dag.paperCount; citing++) {
     for (const cited of rowOf(dag.references, citing)) exact.push(weigh(citing, cited));

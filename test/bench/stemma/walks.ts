@@ -1,6 +1,3 @@
-/** Measures what is reached and how far it is: the questions that every graph library can answer. */
-import { layers } from '../../../graph/lineage/layers.ts';
-import { lineageDag } from '../../../graph/lineage/lineage-dag.ts';
 import { distance } from '../../../graph/lineage/shortest-paths.ts';
 import { stronglyConnected } from '../../../graph/lineage/strongly-connected.ts';
 import { traverse } from '../../../graph/lineage/traversal.ts';
@@ -42,12 +39,11 @@ const everything = { within: 'all' } as const;
 function measureRandomPairs(recorder: Recorder): void {
   const { graph } = recorder;
   const random = randomNumbers(7);
-  const options = { layers: layers(lineageDag(graph)) };
   const paper = (): number => Math.floor(random() * graph.paperCount);
   const pairs = Array.from({ length: randomPairs }, () => [paper(), paper()].sort((a, b) => b - a) as [number, number]);
   // The least of some runs, since another program may take the processor in the middle of one.
   const times = pairs.map(([newer, older]) =>
-    Math.min(...Array.from({ length: 4 }, () => wallMsOf(() => distance(graph, newer, older, options)))),
+    Math.min(...Array.from({ length: 4 }, () => wallMsOf(() => distance(graph, newer, older)))),
   );
   recorder.figure('randomPairMedianMs', quantile(times, 0.5));
   recorder.figure('randomPairP99Ms', quantile(times, 0.99));

@@ -3,24 +3,25 @@
  * and turning all citations round must swap what came before with what came after. Where a tie is broken by number, other
  * names may change which of the equals comes first: there the value is compared, not the choice.
  */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { papersBetween, withChains } from '../../../../graph/lineage/between.ts';
+import { withChains } from '../../../../graph/lineage/between.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { connectors } from '../../../../graph/lineage/connectors.ts';
 import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
-import { layers } from '../../../../graph/lineage/layers.ts';
 import { lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { globalMainPath } from '../../../../graph/lineage/main-path.ts';
 import { kShortestPaths, longestPath } from '../../../../graph/lineage/ranked-paths.ts';
 import { log10Of, ratio } from '../../../../graph/lineage/scaled-numbers.ts';
-import { searchPathCounts, searchPathMethods, searchPathWeight } from '../../../../graph/lineage/search-path-count.ts';
+import { searchPathMethods, searchPathWeight } from '../../../../graph/lineage/search-path-count.ts';
 import { shortestPaths } from '../../../../graph/lineage/shortest-paths.ts';
 import { stronglyConnected } from '../../../../graph/lineage/strongly-connected.ts';
-import { ancestorCounts, transitiveReduction } from '../../../../graph/lineage/transitive-reduction.ts';
+import { transitiveReduction } from '../../../../graph/lineage/transitive-reduction.ts';
 import { traverse } from '../../../../graph/lineage/traversal.ts';
 import { rowOf, rowStart, walkRows } from '../../../../graph/lineage/walk-rows.ts';
 import { type Drawing, draw, randomDrawing } from '../../../support/graphs.ts';
+import { countsOf, papersBetween, pathWeight } from '../../../support/search-paths.ts';
 
 /** All that the methods say of a graph, by name instead of number, without choices among equals. */
 function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ignored: ReadonlySet<string> = new Set()) {
@@ -30,10 +31,9 @@ function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ign
     .sort((u, v) => (names[u]! < names[v]! ? -1 : 1));
   const dag = lineageDag(graph);
   const essential = transitiveReduction(dag);
-  const layer = layers(dag);
-  const ancestors = ancestorCounts(dag);
-  const criticality = criticalPapers(dag);
-  const counts = searchPathMethods.map((method) => searchPathCounts(dag, method));
+  const { heights } = countsOf(dag);
+  const criticality = criticalPapers(countsOf(dag));
+  const counts = searchPathMethods.map((method) => countsOf(dag, method));
   const citations: unknown[] = [];
   for (const u of shown) {
     const start = rowStart(dag.references, u);
@@ -51,14 +51,13 @@ function describeGraph(graph: CitationGraph, nameOf: (id: string) => string, ign
     citations: citations.sort(),
     papers: shown.map((u) => ({
       name: names[u],
-      layer: layer[u],
-      ancestors: ancestors[u],
+      height: heights[u],
       critical: criticality.papers.includes(u),
       component: sizes[componentOf[u]!],
       before: levels(graph, u, 'ancestors', names),
       after: levels(graph, u, 'descendants', names),
     })),
-    mainPaths: counts.map((count) => log10Of(globalMainPath(dag, count).weight).toFixed(9)),
+    mainPaths: counts.map((count) => log10Of(pathWeight(count, globalMainPath(count))).toFixed(9)),
     pairs: shown.flatMap((from) =>
       shown.map((to) => {
         const shortest = shortestPaths(graph, from, to);
@@ -163,8 +162,8 @@ describe('answers do not change', () => {
         );
         // SPC and SPNP do not know a direction; SPLC begins anywhere but ends at tips.
         for (const method of ['spc', 'spnp'] as const) {
-          const counts = searchPathCounts(lineageDag(graph), method);
-          const other = searchPathCounts(lineageDag(mirror), method);
+          const counts = countsOf(lineageDag(graph), method);
+          const other = countsOf(lineageDag(mirror), method);
           expect(ratio(other.total, counts.total)).toBeCloseTo(1, 9);
         }
         const swap = ({ ends, ...rest }: { ends: (string | undefined)[] }) => ({ ends: ends.toReversed(), ...rest });

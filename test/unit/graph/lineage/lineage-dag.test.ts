@@ -2,32 +2,30 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
-import { layers } from '../../../../graph/lineage/layers.ts';
 import { citationsAmong, type LineageDag, lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { log10Of } from '../../../../graph/lineage/scaled-numbers.ts';
-import { searchPathCounts } from '../../../../graph/lineage/search-path-count.ts';
-import { ancestorCounts, transitiveReduction } from '../../../../graph/lineage/transitive-reduction.ts';
-import { traverse } from '../../../../graph/lineage/traversal.ts';
+import { transitiveReduction } from '../../../../graph/lineage/transitive-reduction.ts';
 import { rowLength, rowOf, rowStart } from '../../../../graph/lineage/walk-rows.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { chain, condense, diamond, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { garfieldNames, networkRows, readGarfield, readHepth, readOracle } from '../../../support/hepth.ts';
+import { countsOf } from '../../../support/search-paths.ts';
 
 const shortcut = { ...diamond, citations: [...diamond.citations, ['d', 'a'] as const] };
 
-describe('layers', () => {
-  it('count generations above the foundations', () => {
+describe('heights', () => {
+  it('count generations from the foundations up', () => {
     const dag = lineageDag(draw(shortcut).graph);
-    expect([...layers(dag)]).toEqual([0, 1, 1, 2]);
+    expect([...countsOf(dag).heights]).toEqual([1, 2, 2, 3]);
   });
 
   it('are one more than the largest among the references, for every paper', () => {
     fc.assert(
       fc.property(randomDrawing({ maxPapers: 20 }), (drawing) => {
         const { graph } = draw(drawing);
-        const layer = layers(lineageDag(graph));
+        const { heights } = countsOf(lineageDag(graph));
         referenceSets(graph, 'lineage').forEach((cited, u) => {
-          expect(layer[u]).toBe(Math.max(0, ...[...cited].map((v) => layer[v]! + 1)));
+          expect(heights[u]).toBe(Math.max(1, ...[...cited].map((v) => heights[v]! + 1)));
         });
       }),
     );
@@ -41,7 +39,7 @@ describe('unit criticality', () => {
       papers: { ...longChain.papers, side: 1903 },
       citations: [...longChain.citations, ['side', 'p0001']],
     });
-    const { longest, papers } = criticalPapers(lineageDag(graph));
+    const { longest, papers } = criticalPapers(countsOf(lineageDag(graph)));
     expect(longest).toBe(3);
     expect(Array.from(papers, (u) => graph.ids.at(u))).toEqual(['p0000', 'p0001', 'p0002', 'p0003']);
   });
@@ -64,7 +62,6 @@ describe('the transitive reduction', () => {
           const implied = neighboursOf(dag, u).some((w) => w !== v && ancestors[w]!.has(v));
           expect(essential[place]).toBe(implied ? 0 : 1);
         });
-        expect([...ancestorCounts(dag)]).toEqual(ancestors.map(({ size }) => size));
       }),
       { numRuns: 300 },
     );
@@ -82,9 +79,6 @@ describe('the transitive reduction', () => {
     }));
     const { graph } = buildGraph(rows);
     const dag = lineageDag(graph);
-    const counts = ancestorCounts(dag);
-    for (let u = 0; u < graph.paperCount; u += 997)
-      expect(counts[u]).toBe(traverse(graph, [u], 'ancestors').papers.length);
     const essential = transitiveReduction(dag);
     for (let u = 11_000; u < 11_030; u++) {
       const row = neighboursOf(dag, u);
@@ -105,6 +99,19 @@ describe('a dag among some papers', () => {
     expect(neighboursOf(dag, 2)).toEqual([0, 1]);
     expect(neighboursOf(dag, 1)).toEqual([0]);
     expect([...transitiveReduction(dag)]).toEqual([1, 0, 1]);
+  });
+
+  it('has the citations that a filter leaves, among more papers than one word has bits', () => {
+    fc.assert(
+      fc.property(randomDrawing({ maxPapers: 100 }), fc.func(fc.boolean()), (drawing, isChosen) => {
+        const { graph } = draw(drawing);
+        const chosen = [...graph.years.keys()].filter((u) => isChosen(u));
+        const [whole, dag] = [lineageDag(graph), lineageAmong(graph, chosen)];
+        expect(chosen.map((_, place) => neighboursOf(dag, place).map((cited) => chosen[cited]))).toEqual(
+          chosen.map((u) => neighboursOf(whole, u).filter((cited) => isChosen(cited))),
+        );
+      }),
+    );
   });
 
   it('of all papers is the whole', () => {
@@ -163,7 +170,6 @@ interface DagOracle {
   readonly trEdges: number;
   readonly trMeanDegree: number;
   readonly depth: number;
-  readonly reachSum: number;
 }
 
 describeCorpus('hep-th as a dag', (path) => {
@@ -173,17 +179,16 @@ describeCorpus('hep-th as a dag', (path) => {
     for (let u = 0; u < dag.paperCount; u++) citations += rowLength(dag.references, u);
     expect(citations).toBe(oracle.m);
     expect(essential).toBe(oracle.trEdges);
-    expect(ancestorCounts(dag).reduce((sum, count) => sum + count, 0)).toBe(oracle.reachSum);
-    expect(criticalPapers(dag).longest).toBe(oracle.depth);
+    expect(criticalPapers(countsOf(dag)).longest).toBe(oracle.depth);
   };
 
-  it('by strict dates has the published reduction, depth, reach and criticality basket', () => {
+  it('by strict dates has the published reduction, depth and criticality basket', () => {
     const oracle = readOracle<{ hepth_strict_date: DagOracle & { globalMainPath: number[] } }>(path(), 'dag');
     const network = readHepth(path());
     const { graph } = buildGraph(networkRows(network, (citing, cited) => network.days[citing]! > network.days[cited]!));
     const dag = lineageDag(graph);
     check(dag, oracle.hepth_strict_date);
-    const criticality = criticalPapers(dag);
+    const criticality = criticalPapers(countsOf(dag));
     const mainPath = new Set(oracle.hepth_strict_date.globalMainPath.map((id) => String(id).padStart(5, '0')));
     const onMainPath = (papers: Uint32Array): number => papers.filter((u) => mainPath.has(graph.ids.at(u))).length;
     expect(criticality.papers).toHaveLength(391);
@@ -198,13 +203,13 @@ describeCorpus('hep-th as a dag', (path) => {
     expect(Math.abs(mean / 2.27 - 1)).toBeLessThan(0.02);
   });
 
-  it('condensed has the published reduction, depth, reach and number of paths', () => {
+  it('condensed has the published reduction, depth and number of paths', () => {
     const oracle = readOracle<{ hepth_condensed: DagOracle & { n: number; log10TotalPaths: number } }>(path(), 'dag');
     const { graph } = buildGraph(networkRows(readHepth(path())), { timePolicy: 'off' });
     const dag = lineageDag(condense(graph));
     expect(dag.paperCount).toBe(oracle.hepth_condensed.n);
     check(dag, oracle.hepth_condensed);
-    expect(log10Of(searchPathCounts(dag, 'spc').total)).toBeCloseTo(oracle.hepth_condensed.log10TotalPaths, 9);
+    expect(log10Of(countsOf(dag, 'spc').total)).toBeCloseTo(oracle.hepth_condensed.log10TotalPaths, 9);
   });
 });
 
@@ -225,7 +230,7 @@ describeCorpus("Garfield's networks condensed", (path) => {
     expect(dag.references.targets.length).toBe(oracle.condM);
     expect(transitiveReduction(dag).reduce((sum, bit) => sum + bit, 0)).toBe(oracle.trEdges);
     // A paper without any citation is a path of its own, here and there.
-    const { total } = searchPathCounts(dag, 'spc');
+    const { total } = countsOf(dag, 'spc');
     expect(Math.abs(total.mantissa / Number(oracle.totalPaths) - 1)).toBeLessThan(1e-12);
   });
 });

@@ -7,7 +7,6 @@ import { globalMainPath, keyRoutes } from '../../../../graph/lineage/main-path.t
 import { log10Of, ratio, type ScaledNumber, scaledAt } from '../../../../graph/lineage/scaled-numbers.ts';
 import {
   type SearchPathMethod,
-  searchPathCounts,
   searchPathMethods,
   searchPathWeight,
 } from '../../../../graph/lineage/search-path-count.ts';
@@ -15,6 +14,7 @@ import { rowOf } from '../../../../graph/lineage/walk-rows.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { diamond, draw, randomDrawing } from '../../../support/graphs.ts';
 import { networkRows, readHepth, readOracle, readPajekArcs } from '../../../support/hepth.ts';
+import { countsOf, pathWeight } from '../../../support/search-paths.ts';
 
 /** Batagelj's Test.net in the direction of flow (cited, citing). */
 const testNet: [number, number][] = [
@@ -50,7 +50,7 @@ function dagOfFlow(arcs: readonly (readonly [number, number])[]): {
 
 function weights(arcs: readonly (readonly [number, number])[], method: SearchPathMethod): number[] {
   const { dag, place } = dagOfFlow(arcs);
-  const counts = searchPathCounts(dag, method);
+  const counts = countsOf(dag, method);
   return arcs.map(([older, newer]) => plain(searchPathWeight(counts, place(newer), place(older))));
 }
 
@@ -74,7 +74,7 @@ describe('search path counts', () => {
         fc.constantFrom(...searchPathMethods),
         (drawing, method) => {
           const dag = lineageDag(draw(drawing).graph);
-          const counts = searchPathCounts(dag, method);
+          const counts = countsOf(dag, method);
           const exact = exactWeights(dag, method);
           for (const [u, v, weight] of exact.citations) {
             expect(plain(searchPathWeight(counts, u, v))).toBe(Number(weight));
@@ -90,7 +90,7 @@ describe('search path counts', () => {
     fc.assert(
       fc.property(randomDrawing({ acyclic: true, maxPapers: 20 }), (drawing) => {
         const dag = lineageDag(draw(drawing).graph);
-        const counts = searchPathCounts(dag, 'spc');
+        const counts = countsOf(dag, 'spc');
         let shares = 0;
         for (let u = 0; u < dag.paperCount; u++) {
           if (isCited(dag, u)) continue;
@@ -105,18 +105,18 @@ describe('search path counts', () => {
 
   it('go far beyond the range of a double and stay exact to its precision', () => {
     const { dag } = ladder(2000);
-    const counts = searchPathCounts(dag, 'spc');
+    const counts = countsOf(dag, 'spc');
     expect(log10Of(counts.total)).toBeCloseTo(2000 * Math.log10(2), 8);
     expect(counts.total.exponent).toBe(3);
-    const last = scaledAt(counts.arriving, dag.paperCount - 1);
+    const last = scaledAt(counts.below, 2 * (dag.paperCount - 1));
     expect(last).toEqual(counts.total);
     expect(last.mantissa).toBe(2 ** (2000 - 3 * 512));
   });
 
   it('of an empty graph are none', () => {
     const { dag } = dagOfFlow([]);
-    expect(plain(searchPathCounts(dag, 'spc').total)).toBe(0);
-    expect(globalMainPath(dag, searchPathCounts(dag, 'spc')).papers).toEqual([]);
+    expect(plain(countsOf(dag, 'spc').total)).toBe(0);
+    expect(globalMainPath(countsOf(dag, 'spc'))).toEqual([]);
   });
 });
 
@@ -199,28 +199,28 @@ function allPaths(dag: LineageDag): number[][] {
 describe('main paths', () => {
   it('follow the heaviest sum, and ties go to the older papers', () => {
     const { dag, place } = dagOfFlow(testNet);
-    const { papers, weight } = globalMainPath(dag, searchPathCounts(dag, 'spc'));
+    const papers = globalMainPath(countsOf(dag, 'spc'));
     expect(papers).toEqual([1, 2, 3, 4, 6, 7].map(place));
-    expect(plain(weight)).toBe(3 + 3 + 2 + 1 + 2);
+    expect(plain(pathWeight(countsOf(dag), papers))).toBe(3 + 3 + 2 + 1 + 2);
     const tied = lineageDag(draw(diamond).graph);
-    expect(globalMainPath(tied, searchPathCounts(tied, 'spc')).papers).toEqual([0, 1, 3]);
+    expect(globalMainPath(countsOf(tied))).toEqual([0, 1, 3]);
   });
 
   it('are of the largest weight there is, on random graphs', () => {
     fc.assert(
       fc.property(randomDrawing({ maxPapers: 10 }), fc.constantFrom(...searchPathMethods), (drawing, method) => {
         const dag = lineageDag(draw(drawing).graph);
-        const counts = searchPathCounts(dag, method);
+        const counts = countsOf(dag, method);
         const weightOf = (path: readonly number[]): number =>
           path.slice(1).reduce((sum, u, i) => sum + plain(searchPathWeight(counts, u, path[i]!)), 0);
         const paths = allPaths(dag);
-        const best = globalMainPath(dag, counts);
-        expect(plain(best.weight)).toBe(Math.max(0, ...paths.map(weightOf)));
-        if (paths.length > 0) expect(paths).toContainEqual(best.papers);
-        for (const { key, path } of keyRoutes(dag, counts, 4)) {
+        const best = globalMainPath(counts);
+        expect(weightOf(best)).toBe(Math.max(0, ...paths.map(weightOf)));
+        if (paths.length > 0) expect(paths).toContainEqual(best);
+        for (const { key, papers } of keyRoutes(counts, 4)) {
           const through = paths.filter((other) => other.some((u, i) => u === key.citing && other[i - 1] === key.cited));
-          expect(through).toContainEqual(path.papers);
-          expect(plain(path.weight)).toBe(Math.max(...through.map(weightOf)));
+          expect(through).toContainEqual(papers);
+          expect(weightOf(papers)).toBe(Math.max(...through.map(weightOf)));
         }
       }),
       { numRuns: 300 },
@@ -237,7 +237,7 @@ describe('main paths', () => {
           const ranked = exactWeights(dag, method).citations.sort(
             (a, b) => (a[2] < b[2] ? 1 : a[2] > b[2] ? -1 : 0) || a[0] - b[0] || a[1] - b[1],
           );
-          const kept = heaviestCitations(dag, searchPathCounts(dag, method), 7);
+          const kept = heaviestCitations(countsOf(dag, method), 7);
           expect(kept.map(({ citing, cited }) => [citing, cited])).toEqual(ranked.slice(0, 7).map(([u, v]) => [u, v]));
         },
       ),
@@ -247,11 +247,16 @@ describe('main paths', () => {
 
   it('run through a graph whose counts pass the range of a double', () => {
     const { dag } = ladder(1500);
-    const counts = searchPathCounts(dag, 'spc');
-    const path = globalMainPath(dag, counts);
-    expect(path.papers).toHaveLength(3001);
-    expect(log10Of(path.weight)).toBeCloseTo(1499 * Math.log10(2) + Math.log10(3000), 6);
-    expect(keyRoutes(dag, counts, 10).map(({ path: route }) => route.papers.length)).toEqual(Array(10).fill(3001));
+    const counts = countsOf(dag, 'spc');
+    const path = globalMainPath(counts);
+    expect(path).toHaveLength(3001);
+    expect(log10Of(pathWeight(counts, path))).toBeCloseTo(1499 * Math.log10(2) + Math.log10(3000), 6);
+    expect(keyRoutes(counts, 10).map(({ papers }) => papers.length)).toEqual(Array(10).fill(3001));
+    // From a side of the second diamond to a side of the last: the other two sides lie outside.
+    const part = countsOf({ ...dag, between: [4, 4499] });
+    expect(log10Of(part.total)).toBeCloseTo(1497 * Math.log10(2), 8);
+    for (const { papers } of keyRoutes(part, 10))
+      expect([papers[0], papers.length, papers.at(-1)]).toEqual([4, 2997, 4499]);
   });
 });
 
@@ -303,14 +308,14 @@ describeCorpus('published main path figures', (path) => {
     const network = readHepth(path());
     const { graph } = buildGraph(networkRows(network, (citing, cited) => network.days[citing]! > network.days[cited]!));
     const dag = lineageDag(graph);
-    const counts = searchPathCounts(dag, 'spc');
+    const counts = countsOf(dag, 'spc');
     expect(log10Of(counts.total)).toBeCloseTo(oracle.log10TotalPaths, 8);
-    const [heaviest] = heaviestCitations(dag, counts, 1);
+    const [heaviest] = heaviestCitations(counts, 1);
     expect([heaviest!.citing, heaviest!.cited].map((u) => Number(graph.ids.at(u)))).toEqual(oracle.maxSPCedge);
     expect(log10Of(heaviest!.weight)).toBeCloseTo(Math.log10(Number(oracle.maxSPC)), 6);
-    const main = globalMainPath(dag, counts);
-    expect(log10Of(main.weight)).toBeCloseTo(Math.log10(Number(oracle.globalMainPathWeight)), 6);
-    const newestFirst = main.papers.map((u) => Number(graph.ids.at(u))).reverse();
+    const main = globalMainPath(counts);
+    expect(log10Of(pathWeight(counts, main))).toBeCloseTo(Math.log10(Number(oracle.globalMainPathWeight)), 6);
+    const newestFirst = main.map((u) => Number(graph.ids.at(u))).reverse();
     expect(newestFirst).toEqual(oracle.globalMainPath);
   });
 });

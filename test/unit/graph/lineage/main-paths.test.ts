@@ -1,14 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { papersBetween, withChains } from '../../../../graph/lineage/between.ts';
-import { type LineageDag, lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
+import { withChains } from '../../../../graph/lineage/between.ts';
+import { lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { mainPaths } from '../../../../graph/lineage/main-paths.ts';
 import { longestPath } from '../../../../graph/lineage/ranked-paths.ts';
-import type { SearchPathMethod } from '../../../../graph/lineage/search-path-count.ts';
+import type { Collection, SearchPathMethod } from '../../../../graph/lineage/search-path-count.ts';
 import { atOnce } from '../../../../graph/lineage/steps.ts';
 import { chain, diamond, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
+import { papersBetween } from '../../../support/search-paths.ts';
 
-const pathsOf = (dag: LineageDag, routes: number, method: SearchPathMethod = 'spc') =>
+const pathsOf = (dag: Collection, routes: number, method: SearchPathMethod = 'spc') =>
   atOnce(mainPaths(dag, method, routes));
 
 describe('main paths of a graph', () => {
@@ -19,7 +20,7 @@ describe('main paths of a graph', () => {
       { citing: 1, cited: 0, share: 0.5 },
       { citing: 3, cited: 1, share: 0.5 },
     ]);
-    expect(10 ** found.log10Paths).toBeCloseTo(2, 9);
+    expect(10 ** found.collection.log10Paths).toBeCloseTo(2, 9);
   });
 
   it('name the citation that each key route was grown from, and give each route once', () => {
@@ -53,7 +54,9 @@ describe('main paths of a graph', () => {
           const newer = a % graph.paperCount;
           const older = b % graph.paperCount;
           const dag = lineageAmong(graph, papersBetween(graph, newer, older));
-          const { main, routes } = pathsOf(dag, 10, method);
+          const found = pathsOf({ ...lineageDag(graph), between: [older, newer] }, 10, method);
+          expect(found).toEqual(pathsOf(dag, 10, method));
+          const { main, routes } = found;
           const between = new Set(papersBetween(graph, newer, older));
           expect(routes.length > 0).toBe((withChains(graph, newer, older, longestPath) ?? []).length > 1);
           const references = referenceSets(graph, 'lineage');

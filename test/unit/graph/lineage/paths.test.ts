@@ -1,10 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { papersBetween, withChains } from '../../../../graph/lineage/between.ts';
+import { withChains } from '../../../../graph/lineage/between.ts';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
 import { connectors } from '../../../../graph/lineage/connectors.ts';
-import { layers } from '../../../../graph/lineage/layers.ts';
 import { lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { kShortestPaths, longestPath } from '../../../../graph/lineage/ranked-paths.ts';
 import { distance, shortestPaths } from '../../../../graph/lineage/shortest-paths.ts';
@@ -13,6 +12,7 @@ import { isStemmaError } from '../../../../graph/model/errors.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { diamond, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { networkRows, readHepth, readOracle } from '../../../support/hepth.ts';
+import { countsOf } from '../../../support/search-paths.ts';
 
 /** Every chain of citations from one paper to another that visits none twice; shorter first, then by number. */
 function allPaths(graph: CitationGraph, from: number, to: number, within: 'lineage' | 'all' = 'lineage'): number[][] {
@@ -57,17 +57,16 @@ describe('shortest paths', () => {
     expect(distance(graph, 2, 2)).toBe(0);
   });
 
-  it('agree with all paths of random graphs, with layers or without, in lineage and in all citations', () => {
+  it('agree with all paths of random graphs, in lineage and in all citations', () => {
     fc.assert(
       fc.property(
         randomPair({ maxPapers: 10, density: 3 }),
         fc.constantFrom('lineage', 'all'),
-        fc.boolean(),
         fc.integer({ min: 0, max: 5 }),
-        ({ graph, from, to }, within, layered, limit) => {
+        ({ graph, from, to }, within, limit) => {
           const all = allPaths(graph, from, to, within);
           const shortest = all.filter((path) => path.length === all[0]!.length);
-          const options = { within, ...(layered ? { layers: layers(lineageDag(graph)) } : {}) };
+          const options = { within };
           const found = shortestPaths(graph, from, to, { ...options, limit });
           expect(distance(graph, from, to, options)).toBe((all[0]?.length ?? 0) - 1);
           expect(found?.count ?? 0).toBe(shortest.length);
@@ -84,7 +83,7 @@ describe('shortest paths', () => {
 
   it.each([[-1], [4], [1.5]])('refuse %s as an end', (paper) => {
     const { graph } = draw(diamond);
-    for (const ask of [distance, shortestPaths, papersBetween, connectors]) {
+    for (const ask of [distance, shortestPaths, connectors]) {
       let thrown: unknown;
       try {
         ask(graph, 3, paper);
@@ -109,7 +108,7 @@ describe('ranked paths', () => {
           expect(withChains(graph, from, to, longestPath) ?? []).toEqual(
             longest.length === 0 ? [] : longest.sort(byLengthThenNumbers)[0],
           );
-          expect([...papersBetween(graph, from, to)]).toEqual([...new Set(all.flat())].sort((a, b) => a - b));
+          expect(countsOf({ ...lineageDag(graph), between: [to, from] }).paperCount).toBe(new Set(all.flat()).size);
         },
       ),
       { numRuns: 400 },
@@ -200,9 +199,8 @@ describeCorpus('paths in hep-th', (path) => {
     }
   });
 
-  it('in lineage are as long as a plain search finds, with layers or without, between 2,000 pairs', () => {
+  it('in lineage are as long as a plain search finds, between 2,000 pairs', () => {
     const { graph } = buildGraph(networkRows(readHepth(path())));
-    const layer = layers(lineageDag(graph));
     let state = 12_345;
     const next = (): number => {
       state = (Math.imul(state, 1_103_515_245) + 12_345) & 0x7fffffff;
@@ -216,7 +214,6 @@ describeCorpus('paths in hep-th', (path) => {
       for (let j = 0; j < 50; j++) {
         const to = next();
         expect(distance(graph, from, to)).toBe(steps.get(to) ?? -1);
-        expect(distance(graph, from, to, { layers: layer })).toBe(steps.get(to) ?? -1);
       }
     }
   });

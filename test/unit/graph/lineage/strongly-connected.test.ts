@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
 import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { layers } from '../../../../graph/lineage/layers.ts';
 import { lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
 import { mutualGroups, stronglyConnected } from '../../../../graph/lineage/strongly-connected.ts';
 import { asWalkRows, walkRows } from '../../../../graph/lineage/walk-rows.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { condense, draw, mutualCitation, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { garfieldNames, networkRows, readGarfield, readHepth, readOracle } from '../../../support/hepth.ts';
+import { countsOf } from '../../../support/search-paths.ts';
 
 describe('strongly connected components', () => {
   it('of a mutual citation hold both papers', () => {
@@ -129,7 +129,7 @@ describeCorpus('published figures', (path) => {
       degree.isolated,
       Math.max(...weak),
       weak.filter((size) => size > 1).length,
-      Math.max(...layers(lineageDag(condense(graph)))) + 1,
+      Math.max(...countsOf(lineageDag(condense(graph))).heights),
       degree.maxIn,
       degree.maxOut,
       ...[2, 3, 4].map((size) => components.sizes.filter((value) => value === size).length),
