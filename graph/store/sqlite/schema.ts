@@ -80,4 +80,7 @@ const stubs = 'CREATE INDEX papers_by_stub ON papers (stub)';
 
 const versionMarks = 'CREATE TABLE version_marks (version INTEGER PRIMARY KEY, mark TEXT NOT NULL)';
 
-export const graphPart: SchemaPart = { name: 'graph', steps: [tables, recentChanges, stubs, versionMarks] };
+/** Small enough to stay in the cache while a search ranks thousands of papers. */
+const oftenCited = 'CREATE INDEX papers_often_cited ON papers (n, citation_count) WHERE citation_count >= 4';
+
+export const graphPart: SchemaPart = { name: 'graph', steps: [tables, recentChanges, stubs, versionMarks, oftenCited] };

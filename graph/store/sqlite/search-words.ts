@@ -17,10 +17,20 @@ export function findCandidates(
   if (folded.length === 0) return [];
   const terms = mode === 'all' && folded.length > 1 ? termsFor(connection, folded) : folded.map(asPrefix);
   const query = terms.join(mode === 'all' ? ' AND ' : ' OR ');
-  const sql = `SELECT p.id FROM paper_words AS w CROSS JOIN papers AS p ON p.n = w.rowid
-    WHERE w.paper_words MATCH ? ORDER BY p.citation_count DESC, p.id LIMIT ?`;
-  return connection.all<[string]>(sql, [query, limit]).map(([id]) => id);
+  return connection.all<[string]>(mostCitedHits, [query, limit]).map(([id]) => id);
 }
+
+/** Reads the rows of all hits only if the often cited ones do not fill the limit. */
+const mostCitedHits = `WITH
+  hits AS MATERIALIZED (SELECT rowid AS n FROM paper_words WHERE paper_words MATCH ?1),
+  often AS MATERIALIZED (
+    SELECT p.n, p.citation_count AS times FROM hits CROSS JOIN papers AS p INDEXED BY papers_often_cited ON p.n = hits.n
+    WHERE p.citation_count >= 4),
+  least AS MATERIALIZED (SELECT times FROM often ORDER BY times DESC LIMIT 1 OFFSET ?2 - 1),
+  best AS (
+    SELECT n FROM often WHERE times >= (SELECT times FROM least)
+    UNION ALL SELECT n FROM hits WHERE NOT EXISTS (SELECT 1 FROM least))
+  SELECT p.id FROM best CROSS JOIN papers AS p ON p.n = best.n ORDER BY p.citation_count DESC, p.id LIMIT ?2`;
 
 const asPrefix = (word: string) => `"${word}"*`;
 

@@ -85,6 +85,21 @@ export function searchContract(use: Current): void {
     expect(await search(store, 'p')).toEqual(['simple', 'paxos', 'tla']);
   });
 
+  it('gives the same order at every limit, among papers that are cited often and seldom', async () => {
+    const { store } = use();
+    const times = Object.entries({ h: 6, b: 5, c: 5, g: 5, a: 4, f: 3, d: 1, e: 0 });
+    const citers = ['1', '2', '3', '4', '5', '6'];
+    await store.apply({
+      papers: [
+        ...times.toReversed().map(([id]) => storedPaper(id, { title: 'quorum' })),
+        ...citers.map((id) => storedPaper(id)),
+      ],
+      citations: times.flatMap(([cited, count]) => citers.slice(0, count).map((citing) => citation(citing, cited))),
+    });
+    for (let limit = 1; limit < 10; limit++)
+      expect(await search(store, 'quorum', 'all', limit)).toEqual(times.slice(0, limit).map(([id]) => id));
+  });
+
   it('breaks ties by code points', async () => {
     const { store } = use();
     const ids = ['z', 'Z', 'é', '\uff21', '\u{1f980}', 'a', '图'];
