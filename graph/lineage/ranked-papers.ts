@@ -26,10 +26,7 @@ function knownYear(graph: CitationGraph, paper: number): number {
   return year === unknownYear ? 32767 : year;
 }
 
-/**
- * The best `limit` of `candidates` (distinct paper numbers), best first. A heap of `limit` papers with the worst on top:
- * O(candidates · log limit).
- */
+/** The best `limit` of `candidates` (distinct paper numbers), best first. */
 export function topPapers(
   graph: CitationGraph,
   candidates: Uint32Array,
@@ -38,21 +35,57 @@ export function topPapers(
   leastScore = Number.NEGATIVE_INFINITY,
 ): ScoredPaper[] {
   if (limit <= 0) return [];
-  const guess = guessLeastScore(candidates, scores, limit);
-  const likely = guess > leastScore ? heapOfBest(graph, candidates, scores, limit, guess) : [];
-  const best = likely.length === limit ? likely : heapOfBest(graph, candidates, scores, limit, leastScore);
-  return best.sort((a, b) => compareByScore(graph, scores, a, b)).map((paper) => ({ paper, score: scores[paper]! }));
+  const guess = Math.max(leastScore, guessLeastScore(candidates, scores, limit));
+  const most = Math.min(4 * limit, placeRange);
+  const likely = reaching(candidates, scores, guess, most);
+  const areAllThere = likely.length < most && (likely.length >= limit || guess === leastScore);
+  const best = areAllThere
+    ? roughlySorted(likely, scores)
+    : heapOfBest(graph, candidates, scores, limit, likely.length < limit ? leastScore : guess);
+  return best
+    .sort((a, b) => compareByScore(graph, scores, a, b))
+    .slice(0, limit)
+    .map((paper) => ({ paper, score: scores[paper]! }));
 }
 
-/** Estimates from a sample a score that somewhat more than `limit` candidates reach. It spares most of the work on the heap. */
+/** The first `most` candidates that have at least this score. */
+function reaching(candidates: Uint32Array, scores: Float64Array, least: number, most: number): number[] {
+  const papers: number[] = [];
+  for (let i = nextReaching(candidates, scores, 0, least); i < candidates.length && papers.length < most; ) {
+    papers.push(candidates[i]!);
+    i = nextReaching(candidates, scores, i + 1, least);
+  }
+  return papers;
+}
+
+const placeRange = 2 ** 16;
+
+/** Sorts by scores in single precision, without a function to compare. An exact sort then finds nearly all in order. */
+function roughlySorted(papers: readonly number[], scores: Float64Array): number[] {
+  const rounded = new Float32Array(papers.map((paper) => scores[paper]!));
+  // The bits of positive numbers ascend with them.
+  const bits = new Int32Array(rounded.buffer);
+  const keys = new Float64Array(papers.map((_, place) => place - bits[place]! * placeRange)).sort();
+  return papers.map((_, rank) => papers[keys[rank]! & (placeRange - 1)]!);
+}
+
+/** Estimates from a sample a score that somewhat more than `limit` candidates reach. */
 function guessLeastScore(candidates: Uint32Array, scores: Float64Array, limit: number): number {
   if (limit < 100 || candidates.length < 4 * limit) return Number.NEGATIVE_INFINITY;
   const step = Math.ceil(limit / 12);
-  const sample = new Float64Array(Math.floor(candidates.length / step));
-  for (let i = 0; i < sample.length; i++) sample[i] = scores[candidates[i * step]!]!;
-  return sample.sort().at(-20)!;
+  // The best scores of the sample, descending.
+  const best = new Float64Array(20).fill(Number.NEGATIVE_INFINITY);
+  for (let i = 0; i < candidates.length; i += step) {
+    const score = scores[candidates[i]!]!;
+    let at = best.length - 1;
+    if (score <= best[at]!) continue;
+    for (; at > 0 && best[at - 1]! < score; at--) best[at] = best[at - 1]!;
+    best[at] = score;
+  }
+  return best.at(-1)!;
 }
 
+/** Keeps a heap of `limit` papers with the worst on top. */
 function heapOfBest(
   graph: CitationGraph,
   candidates: Uint32Array,

@@ -27,11 +27,14 @@ const unspacedScripts = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/
  */
 export function fold(text: string): string {
   if (isAscii(text))
-    return text
-      .toLowerCase()
-      .replace(/['`]/g, '')
-      .replace(/[^a-z0-9]+/g, ' ')
-      .trim();
+    return (
+      text
+        .toLowerCase()
+        .replace(/['`]/g, '')
+        // A single space stays as it is.
+        .replace(/[^a-z0-9]{2,}|[^a-z0-9 ]/g, ' ')
+        .trim()
+    );
   return foldLetters(text)
     .replace(/['’‘`´]/g, '')
     .replace(unspacedScripts, ' $& ')
