@@ -7,16 +7,26 @@
  */
 import type { CitationGraph } from './citation-graph.ts';
 import { rowHolds } from './compressed-rows.ts';
+import { corridor } from './corridor.ts';
 import { borrowScratch, returnScratch } from './scratch.ts';
 import { rowEnd, rowStart, type WalkRows, walkRows } from './walk-rows.ts';
 
-/** Counts the routes from `start` toward newer papers, to any of `ends`, up to `cap`. Routes may share their end. */
-export function countRoutes(graph: CitationGraph, start: number, ends: readonly number[], cap: number): number {
+/**
+ * Counts the routes from `start` toward newer papers, to any of `ends`, up to `cap`. Routes may share their end.
+ * @param patience citations that a search looks at before it limits itself to the papers between start and ends
+ */
+export function countRoutes(
+  graph: CitationGraph,
+  start: number,
+  ends: readonly number[],
+  cap: number,
+  patience = 10_000,
+): number {
   const newer = [...new Set(ends)].filter((end) => end > start);
   const scratch = borrowScratch(graph.paperCount);
   const flow = new RouteFlow(graph, start, newer, scratch.seen);
   let count = newer.filter((end) => rowHolds(walkRows(graph, 'references', 'all'), end, start)).length;
-  while (count < cap && flow.addRoute()) count++;
+  while (count < cap && flow.addRoute(patience)) count++;
   returnScratch(scratch);
   return Math.min(count, cap);
 }
@@ -55,6 +65,7 @@ class RouteFlow {
   readonly #visits: Uint8Array;
   readonly #next = new Map<number, number>();
   readonly #previous = new Map<number, number>();
+  #isBetween: ((paper: number) => boolean) | undefined;
 
   constructor(graph: CitationGraph, start: number, ends: readonly number[], visits: Uint8Array) {
     this.#graph = graph;
@@ -65,18 +76,19 @@ class RouteFlow {
   }
 
   /** Looks for one more route, and reroutes former ones if need be. */
-  addRoute(): boolean {
+  addRoute(patience: number): boolean {
     const up = this.#front(exit, [this.#start]);
     const down = this.#front(entrance, this.#ends);
-    const path = this.#meet(up, down);
+    const path = this.#meet(up, down, patience);
     for (const { steps } of [up, down]) for (let at = 0; at < steps.length; at += 2) this.#visits[steps[at]! >> 1] = 0;
     this.#apply(path);
     return path.length > 0;
   }
 
   /** Returns the doors of a path from the start to an end; none if the fronts do not meet. */
-  #meet(up: Front, down: Front): number[] {
+  #meet(up: Front, down: Front, patience: number): number[] {
     while (up.done < up.doors.length && down.done < down.doors.length) {
+      if (up.work + down.work > patience) this.#isBetween ??= corridor(this.#graph, this.#start, this.#ends);
       const front = workAfterStep(up) <= workAfterStep(down) ? up : down;
       front.work = workAfterStep(front);
       const met = this.#step(front, front.doors[front.done++]!);
@@ -106,6 +118,7 @@ class RouteFlow {
   #step(front: Front, door: number): Meeting | undefined {
     const { rows, behind } = front;
     const paper = door >> 1;
+    if (this.#isBetween?.(paper) === false) return undefined;
     let met = behind.has(paper) ? this.#passThrough(front, paper, door) : undefined;
     const isFirstStep = this.#isOuter(paper);
     const end = rowEnd(rows, paper);

@@ -7,7 +7,7 @@
  */
 import type { LineageDirection } from '../model/citation.ts';
 import { StemmaError } from '../model/errors.ts';
-import { lowestBit } from './bits.ts';
+import { lowestBit, mark, markAll } from './bits.ts';
 import type { CitationGraph } from './citation-graph.ts';
 import { rowHolds } from './compressed-rows.ts';
 import { borrowScratch, returnScratch } from './scratch.ts';
@@ -178,20 +178,4 @@ class Walk {
     }
     return end;
   }
-}
-
-/** Takes four at a time, because V8 does not unroll loops. */
-function markAll(bits: Int32Array, papers: Uint32Array, start: number, end: number): void {
-  let e = start | 0;
-  for (; e + 3 < end; e += 4) {
-    mark(bits, papers[e]!);
-    mark(bits, papers[e + 1]!);
-    mark(bits, papers[e + 2]!);
-    mark(bits, papers[e + 3]!);
-  }
-  for (; e < end; e++) mark(bits, papers[e]!);
-}
-
-function mark(bits: Int32Array, paper: number): void {
-  bits[paper >>> 5]! |= 1 << paper;
 }

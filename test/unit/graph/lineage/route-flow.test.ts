@@ -43,6 +43,7 @@ describe('disjoint routes', () => {
             const expected = routesByCuts(graph, ends, to);
             if (expected > 2) several++;
             expect(countRoutes(graph, to, ends, 100)).toBe(expected);
+            for (const patience of [0, 8]) expect(countRoutes(graph, to, ends, 100, patience)).toBe(expected);
             expect(countRoutes(graph, to, ends, 2)).toBe(Math.min(expected, 2));
           }
         },
