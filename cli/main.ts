@@ -5,8 +5,6 @@ import { exitCodeOf, exitCodes } from './exit-codes.ts';
 import { packageVersion } from './package-version.ts';
 import { printable } from './printable.ts';
 
-const oldestNode = [20, 19] as const;
-
 async function main(): Promise<void> {
   checkNode();
   const { createProgram } = await import('./program.ts');
@@ -21,10 +19,10 @@ function throwInsteadOfExit(command: Command): void {
   for (const inner of command.commands) throwInsteadOfExit(inner);
 }
 
+/** These are the versions that can `require` an ES module. */
 function checkNode(): void {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  if (major > oldestNode[0] || (major === oldestNode[0] && minor >= oldestNode[1])) return;
-  fail(`Stemma needs Node ${oldestNode.join('.')} or later; this is ${process.versions.node}.`, null, exitCodes.failed);
+  if (process.features.require_module) return;
+  fail(`Stemma needs Node 20.19, or 22.12 or later; this is ${process.versions.node}.`, null, exitCodes.failed);
 }
 
 function fail(message: string, hint: string | null, exitCode: number): never {

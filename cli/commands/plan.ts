@@ -43,7 +43,7 @@ export async function planCommand(name: string, options: PlanCommandOptions): Pr
     const text =
       format === undefined
         ? printable(`${planInWords(plan)}\n`)
-        : exportPlan(plan, format, await engine.storedPapers(plannedIds(plan)), new Date());
+        : await exportPlan(plan, format, await engine.storedPapers(plannedIds(plan)), new Date());
     if (options.output === undefined) process.stdout.write(text);
     else await writeWhole(options.output, text);
   });

@@ -3,7 +3,6 @@ import type { Plan, StoredPaper } from '../index.ts';
 import { formatInfo } from './export-formats.ts';
 import { exportPapers } from './export-papers.ts';
 import { planCalendar } from './plan-calendar.ts';
-import { planMarkdown } from './plan-markdown.ts';
 
 export const planFormats = ['json', 'md', 'ics', 'bibtex'] as const;
 export type PlanFormat = (typeof planFormats)[number];
@@ -25,12 +24,17 @@ export function plannedIds({ stages }: Pick<Plan, 'stages'>): string[] {
  * @param stored the papers of the plan with all that references need
  * @param now the calendar begins on the next Monday, or today if this is one
  */
-export function exportPlan(plan: Plan, format: PlanFormat, stored: readonly StoredPaper[], now: Date): string {
+export async function exportPlan(
+  plan: Plan,
+  format: PlanFormat,
+  stored: readonly StoredPaper[],
+  now: Date,
+): Promise<string> {
   switch (format) {
     case 'json':
       return `${JSON.stringify(plan)}\n`;
     case 'md':
-      return planMarkdown(plan);
+      return (await import('./plan-markdown.ts')).planMarkdown(plan);
     case 'ics':
       return planCalendar(plan, now);
     case 'bibtex':

@@ -2,14 +2,11 @@
  * Lists, tables and headings that a Markdown file has as HTML, as the Markdown that they amount to. Lines stay those of the
  * file.
  */
-import { toMdast } from 'hast-util-to-mdast';
 import type { Nodes, Root, Table } from 'mdast';
-import rehypeParse from 'rehype-parse';
-import { unified } from 'unified';
 import { visit } from 'unist-util-visit';
 import { readContent, textOf } from './item-content.ts';
+import { markupParsers } from './markup-parsers.ts';
 
-const parser = unified().use(rehypeParse, { fragment: true });
 const hasEntries = /<(?:li|tr|dt|h[1-6])[\s>]/i;
 
 /** @param text of which the tree was made */
@@ -30,7 +27,8 @@ export function readHtmlIn({ children, ...root }: Root, text: string): Root {
 }
 
 function asMarkdown(html: string, linesBefore: number): Root['children'] {
-  const tree = toMdast(parser.parse(html)) as Root;
+  const { htmlFragment, toMdast } = markupParsers();
+  const tree = toMdast(htmlFragment.parse(html)) as Root;
   visit(tree, (node: Nodes) => {
     if (node.position !== undefined) node.position.start.line += linesBefore;
     if (node.type === 'table') dropEmptyHead(node);

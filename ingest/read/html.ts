@@ -4,17 +4,14 @@
  * footers are left out.
  */
 import type { Element, ElementContent, Nodes as HtmlNodes, Root as HtmlRoot } from 'hast';
-import { toMdast } from 'hast-util-to-mdast';
 import type { ListItem, Nodes, Paragraph, Root } from 'mdast';
-import rehypeParse from 'rehype-parse';
-import { unified } from 'unified';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { titleOfName } from './bibliographic-item.ts';
 import { checkBibliographyText } from './decode-text.ts';
 import { readMarkdownTree } from './markdown.ts';
+import { markupParsers } from './markup-parsers.ts';
 import type { ReadListResult } from './read-item.ts';
 
-const parser = unified().use(rehypeParse);
 const left = new Set(
   'nav header footer aside button head script style noscript template svg iframe select textarea'.split(' '),
 );
@@ -40,6 +37,7 @@ export function readHtmlList(html: string, options: { readonly name: string }): 
 
 function toTree(html: string, name: string): { readonly title: string; readonly tree: Root } {
   try {
+    const { html: parser, toMdast } = markupParsers();
     const page = parser.parse(html);
     const tree = toMdast({ ...page, children: page.children.flatMap(listed) }, { document: true }) as Root;
     return { title: titleIn(page), tree };

@@ -4,20 +4,16 @@
  * items of a table of contents, badges and images are none. Nested items are entries of their own.
  */
 import type { List, ListItem, Nodes, Root, Table, TableRow, Text } from 'mdast';
-import remarkGfm from 'remark-gfm';
-import remarkParse from 'remark-parse';
-import { unified } from 'unified';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { titleOfName } from './bibliographic-item.ts';
 import { finishItems, type ItemDraft } from './finish-items.ts';
 import { readHtmlIn } from './html-in-markdown.ts';
 import { type Definitions, type ItemContent, readContent, textOf } from './item-content.ts';
 import { checkListText, longestList } from './list-text.ts';
+import { markupParsers } from './markup-parsers.ts';
 import type { ReadListResult, SectionHeading, SkippedItem } from './read-item.ts';
 import { isPaperTable, skipReason, tableOfContents } from './table-of-contents.ts';
 import { readingWarnings } from './warnings.ts';
-
-const parser = unified().use(remarkParse).use(remarkGfm);
 
 /**
  * @param text the file's text; see `decodeListBytes` for bytes
@@ -31,7 +27,7 @@ export function readMarkdownList(
 ): ReadListResult {
   const { name, limit = longestList } = options;
   const clean = checkListText(text, name, limit);
-  return readMarkdownTree(() => readHtmlIn(parser.parse(clean), clean), name);
+  return readMarkdownTree(() => readHtmlIn(markupParsers().markdown.parse(clean), clean), name);
 }
 
 /** The same from a syntax tree, whatever it is made of. */

@@ -4,6 +4,7 @@ import { readCslJsonList } from './csl-json.ts';
 import { detectFormat, type ListFormat } from './detect-format.ts';
 import { readHtmlList } from './html.ts';
 import { readMarkdownList } from './markdown.ts';
+import { markupParsers } from './markup-parsers.ts';
 import { readPlainTextList } from './plain-text.ts';
 import type { ReadListResult } from './read-item.ts';
 import { readWithinLimits } from './reading-limits.ts';
@@ -33,5 +34,7 @@ export function readListText(
 ): ReadListResult & { readonly format: ListFormat } {
   const format = options.format ?? detectFormat(text, options.name);
   const { name } = options;
+  // Load them before the time limit begins, which could otherwise stop a module half loaded.
+  if (format === 'markdown' || format === 'html') markupParsers();
   return { ...readWithinLimits(name, text.length, () => readers[format](text, { name })), format };
 }

@@ -30,7 +30,7 @@ export const subjectRoutes: readonly AnyRoute[] = [
         signal,
       );
       if (format === 'json') return answer;
-      const text = exportPlan(answer, format, await engine.storedPapers(plannedIds(answer)), new Date());
+      const text = await exportPlan(answer, format, await engine.storedPapers(plannedIds(answer)), new Date());
       const { mediaType, extension } = planFormatInfo[format];
       return new FileReply(text, mediaType, `reading-plan.${extension}`);
     },

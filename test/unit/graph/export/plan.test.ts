@@ -5,7 +5,8 @@ import remarkGfm from 'remark-gfm';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
 import { describe, expect, it } from 'vitest';
-import { exportPlan } from '../../../../graph/export/export-plan.ts';
+import { planCalendar } from '../../../../graph/export/plan-calendar.ts';
+import { planMarkdown } from '../../../../graph/export/plan-markdown.ts';
 import { planNotes } from '../../../../graph/export/plan-notes.ts';
 import type { Paper, Plan } from '../../../../graph/index.ts';
 import { storedPaper } from './sample-papers.ts';
@@ -58,14 +59,13 @@ function entriesOf(calendar: string): Record<string, string>[] {
 describe('a plan as a calendar', () => {
   it('spreads the papers of a week over its days by their hours, from the next Monday on', () => {
     const plan = planOf([planned('a', 2), planned('b', 5), planned('c', 3)], [['a', 'b'], ['c']]);
-    const days = (now: Date) =>
-      entriesOf(exportPlan(plan, 'ics', [], now)).map(({ DTSTART, DTEND }) => `${DTSTART} ${DTEND}`);
+    const days = (now: Date) => entriesOf(planCalendar(plan, now)).map(({ DTSTART, DTEND }) => `${DTSTART} ${DTEND}`);
     expect(days(thursday)).toEqual(['20261221 20261223', '20261223 20261228', '20261228 20270104']);
     expect(days(monday)).toEqual(days(thursday));
   });
 
   it('gives a paper a week when the plan has no weeks', () => {
-    const entries = entriesOf(exportPlan(planOf([planned('a', 2), planned('b', 5)], []), 'ics', [], thursday));
+    const entries = entriesOf(planCalendar(planOf([planned('a', 2), planned('b', 5)], []), thursday));
     expect(entries.map(({ DTSTART }) => DTSTART)).toEqual(['20261221', '20261228']);
   });
 
@@ -73,7 +73,7 @@ describe('a plan as a calendar', () => {
     const words = fc.string({ unit: 'grapheme', maxLength: 120 }).map((text) => `x${text.replace(/\p{Cc}/gu, '')}`);
     fc.assert(
       fc.property(words, words, (title, why) => {
-        const calendar = exportPlan(planOf([planned('a', 1, { title }, { why })], []), 'ics', [], thursday);
+        const calendar = planCalendar(planOf([planned('a', 1, { title }, { why })], []), thursday);
         for (const line of calendar.split('\r\n')) expect(Buffer.byteLength(line)).toBeLessThanOrEqual(75);
         const [entry] = entriesOf(calendar);
         expect(entry).toMatchObject({ SUMMARY: `${title} (Lovelace 2000), 1 h`, DESCRIPTION: why });
@@ -90,19 +90,19 @@ describe('a plan as Markdown', () => {
 
   it('has an unchecked box for each paper under the heading of its stage, with its week, reason and address', () => {
     const plan = planOf([planned('a', 2, { read: ['https://example.org/a.pdf'] }), planned('b', 1.5)], [['a'], ['b']]);
-    const root = parse(exportPlan(plan, 'md', [], thursday));
+    const root = parse(planMarkdown(plan));
     const headings = root.children.filter((node): node is Heading => node.type === 'heading');
     expect(headings.map((heading) => plainText(heading))).toEqual(['Raft: a reading plan', 'Consensus']);
     expect(itemsOf(root).map((item) => [item.checked, ...item.children.map((part) => plainText(part))])).toEqual([
       [false, 'Title of a (Lovelace 2000), week 1, 2 hours', 'Why a.'],
       [false, 'Title of b (Lovelace 2000), week 2, 1.5 hours', 'Why b.'],
     ]);
-    expect(exportPlan(plan, 'md', [], thursday)).toContain('(https://example.org/a.pdf)');
+    expect(planMarkdown(plan)).toContain('(https://example.org/a.pdf)');
   });
 
   it('shows titles as they are, whatever Markdown or HTML would make of them', () => {
     const title = '<script>alert(1)</script> *a* [b](javascript:c) `d` _e_ &lt; # f | ~~g~~ \\h';
-    const root = parse(exportPlan(planOf([planned('a', 1, { title, read: ['javascript:x'] })], []), 'md', [], monday));
+    const root = parse(planMarkdown(planOf([planned('a', 1, { title, read: ['javascript:x'] })], [])));
     const [first] = itemsOf(root)[0]!.children;
     expect(first).toMatchObject({ children: [{ type: 'text', value: `${title} (Lovelace 2000), 1 hour` }] });
   });
