@@ -1,40 +1,52 @@
-/** Finds clusters on a thread of its own, which opens the store for itself and ends with its answer. */
-import { Worker } from 'node:worker_threads';
+/**
+ * Finds clusters in a worker process, which opens the store for itself and ends with its answer. After a thread, the server would
+ * keep much of the memory.
+ */
+import { type ChildProcess, fork } from 'node:child_process';
+import { once } from 'node:events';
 import type { ClustersAnswer, ClustersQuery } from '../graph/index.ts';
 import type { Config } from '../server/config.ts';
 
 export interface ClusterWorker {
-  /** Null after `close`. Rejects when the thread fails, or `signal` ended it. */
+  /** Null after `close`. Rejects when the process fails, or `signal` ended it. */
   cluster(query: ClustersQuery, signal: AbortSignal): Promise<ClustersAnswer> | null;
   /** Ends what is under way, and starts nothing more. */
   close(): Promise<void>;
 }
 
 export function clusterInWorker(config: Config): ClusterWorker {
-  const running = new Set<Worker>();
+  const running = new Set<ChildProcess>();
   let isClosed = false;
   return {
     cluster: (query, signal) => {
       if (isClosed) return null;
-      // Compiled: a thread runs what is beside this file in `dist`.
-      const worker = new Worker(new URL('./cluster-worker.js', import.meta.url), { workerData: { config, query } });
+      // Compiled: the process runs what is beside this file in `dist`.
+      const worker = fork(new URL('./cluster-worker.js', import.meta.url), {
+        execArgv: [],
+        serialization: 'advanced',
+        stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      });
+      // If it cannot start or take the question, `answerOf` rejects.
+      worker.once('spawn', () => worker.send({ config, query }));
       running.add(worker);
-      signal.addEventListener('abort', () => worker.terminate(), { once: true });
+      signal.addEventListener('abort', () => worker.kill('SIGKILL'), { once: true });
       return answerOf(worker).finally(() => running.delete(worker));
     },
     close: async () => {
       isClosed = true;
       // Terminated on purpose: ignore the exit error.
-      for (const worker of running) worker.removeAllListeners();
-      await Promise.all([...running].map((worker) => worker.terminate()));
+      for (const worker of running) worker.removeAllListeners('close');
+      await Promise.all([...running].map((worker) => worker.kill('SIGKILL') && once(worker, 'exit')));
     },
   };
 }
 
-function answerOf(worker: Worker): Promise<ClustersAnswer> {
+function answerOf(worker: ChildProcess): Promise<ClustersAnswer> {
   return new Promise((resolve, reject) => {
     worker.once('message', resolve);
-    worker.once('error', reject);
-    worker.once('exit', (code) => reject(new Error(`The thread that looks for clusters ended with ${code}.`)));
+    worker.on('error', reject);
+    worker.once('close', (code, signal) =>
+      reject(new Error(`The process that looks for clusters ended with ${code ?? signal}.`)),
+    );
   });
 }

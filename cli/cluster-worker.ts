@@ -1,16 +1,20 @@
-/** The thread of `cluster-in-worker.ts`. */
-import { parentPort, workerData } from 'node:worker_threads';
+/** The process of `cluster-in-worker.ts`. */
+import { once } from 'node:events';
 import type { ClustersQuery } from '../graph/index.ts';
 import type { Config } from '../server/config.ts';
 import { openConfiguredEngine, openConfiguredStore } from './session.ts';
 
-const { config, query } = workerData as { readonly config: Config; readonly query: ClustersQuery };
+// These reach the server too, which lets open answers finish and then ends this process.
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});
+
+const [{ config, query }] = (await once(process, 'message')) as [{ config: Config; query: ClustersQuery }];
 const engine = openConfiguredEngine(config, {
   graph: await openConfiguredStore(config, { create: false }),
   library: null,
 });
 try {
-  parentPort!.postMessage(await engine.clusters(query));
+  const answer = await engine.clusters(query);
+  await new Promise((sent) => process.send!(answer, sent));
 } finally {
   await engine.close();
 }

@@ -1,4 +1,4 @@
-/** Divides papers into subjects one question at a time, on another thread where there is one, and keeps the answers. */
+/** Divides papers into subjects one question at a time, in another process where there is one, and keeps the answers. */
 import PQueue from 'p-queue';
 import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
 import type { GraphStore } from '../store/graph-store.ts';
@@ -9,7 +9,7 @@ import { clustersOf } from './queries/clusters.ts';
 import { subjectsOf } from './queries/subjects-of.ts';
 import { VersionCache } from './version-cache.ts';
 
-/** @param saveSnapshot lets the other thread open the graph without reading the whole store */
+/** @param saveSnapshot lets the other process open the graph without reading the whole store */
 export function clusterTurns(
   store: GraphStore,
   elsewhere: EngineOptions['clusterElsewhere'],
@@ -21,7 +21,7 @@ export function clusterTurns(
     const { of } = query;
     const here = () =>
       of === undefined ? clustersOf(store, loaded, query) : subjectsOf(store, loaded, { ...query, of });
-    // Starting a thread would take longer.
+    // Starting a process would take longer.
     if (of !== undefined && loaded.graph.paperCount <= mostDivided) return here();
     const divide = async (signal: AbortSignal) => {
       if (elsewhere !== undefined) await saveSnapshot();

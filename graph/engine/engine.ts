@@ -48,8 +48,8 @@ export interface EngineOptions {
   /** What one such neighbourhood may hold. */
   readonly scopeLimits?: ScopeLimits;
   /**
-   * Finds clusters on another thread, from the same store, so that this one goes on answering, until `signal` is aborted.
-   * Null: cluster this graph on this thread, which also happens when the other one fails.
+   * Finds clusters in another process, from the same store, so that this one goes on answering, until `signal` is aborted.
+   * Null: cluster this graph in this process, which also happens when the other one fails.
    */
   readonly clusterElsewhere?: (query: ClustersQuery, signal: AbortSignal) => Promise<ClustersAnswer> | null;
 }

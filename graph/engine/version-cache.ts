@@ -7,21 +7,23 @@ interface Kept<T> {
   readonly work: AbortController;
   waiting: number;
   isDone: boolean;
+  /** 0 until it is done. */
+  size: number;
 }
 
 export class VersionCache<T> {
   readonly #capacity: number;
-  readonly #isKept: (answer: T) => boolean;
+  readonly #sizeOf: (answer: T) => number;
   #version: number | undefined;
   #answers = new Map<string, Kept<T>>();
 
   /**
-   * @param capacity answers kept at once; the one that was asked for least lately is dropped first
-   * @param isKept whether an answer is worth its memory once those who asked have it
+   * @param capacity the size of all kept answers together; the one that was asked for least lately is dropped first
+   * @param sizeOf an answer that is larger than the capacity is not kept
    */
-  constructor(capacity: number, isKept: (answer: T) => boolean = () => true) {
+  constructor(capacity: number, sizeOf: (answer: T) => number = () => 1) {
     this.#capacity = capacity;
-    this.#isKept = isKept;
+    this.#sizeOf = sizeOf;
   }
 
   /**
@@ -44,7 +46,6 @@ export class VersionCache<T> {
     // Behind all others, so that the first is the one that was asked for least lately.
     answers.delete(key);
     answers.set(key, kept);
-    if (answers.size > this.#capacity) answers.delete(answers.keys().next().value!);
     kept.waiting++;
     try {
       return await untilAborted(kept.answer, signal);
@@ -60,11 +61,13 @@ export class VersionCache<T> {
   #start(key: string, make: (abandoned: AbortSignal) => Promise<T>): Kept<T> {
     const answers = this.#answers;
     const work = new AbortController();
-    const kept: Kept<T> = { answer: make(work.signal), work, waiting: 0, isDone: false };
+    const kept: Kept<T> = { answer: make(work.signal), work, waiting: 0, isDone: false, size: 0 };
     kept.answer.then(
       (answer) => {
         kept.isDone = true;
-        if (!this.#isKept(answer) && answers.get(key) === kept) answers.delete(key);
+        kept.size = this.#sizeOf(answer);
+        if (kept.size > this.#capacity && answers.get(key) === kept) answers.delete(key);
+        this.#makeRoom();
       },
       () => {
         kept.isDone = true;
@@ -72,6 +75,16 @@ export class VersionCache<T> {
       },
     );
     return kept;
+  }
+
+  #makeRoom(): void {
+    let size = 0;
+    for (const kept of this.#answers.values()) size += kept.size;
+    for (const [key, kept] of this.#answers) {
+      if (size <= this.#capacity) return;
+      if (kept.isDone) this.#answers.delete(key);
+      size -= kept.size;
+    }
   }
 }
 

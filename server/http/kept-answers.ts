@@ -6,17 +6,19 @@ import { type GraphStore, VersionCache } from '../../graph/index.ts';
 import type { EventsReply } from './events.ts';
 import type { AnswerText } from './send-text.ts';
 
-const mostAnswers = 400;
-/** In bytes: together they take at most 160 MB, mostly a tenth. */
+const mostBytes = 16_000_000;
+/** Counted for each answer beside its text, so that short ones cannot pile up. */
+const bytesPerAnswer = 16_000;
 const longestAnswer = 400_000;
 
 type Reply = AnswerText | EventsReply;
 
 export class KeptAnswers {
   readonly #store: Pick<GraphStore, 'version'>;
-  readonly #answers = new VersionCache<Reply>(
-    mostAnswers,
-    (reply) => 'body' in reply && reply.body.length <= longestAnswer,
+  readonly #answers = new VersionCache<Reply>(mostBytes, (reply) =>
+    'body' in reply && reply.body.length <= longestAnswer
+      ? reply.body.length + bytesPerAnswer
+      : Number.POSITIVE_INFINITY,
   );
 
   constructor(store: Pick<GraphStore, 'version'>) {

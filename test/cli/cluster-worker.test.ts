@@ -30,7 +30,7 @@ async function homeWithGraph(): Promise<string> {
 
 const { signal } = new AbortController();
 
-describe('the thread that finds clusters', () => {
+describe('the process that finds clusters', () => {
   it('gives what the engine finds by itself', async () => {
     const home = await homeWithGraph();
     const query = { ...clustersDefaults, smallest: 1 };

@@ -47,6 +47,18 @@ describe('answers kept by version', () => {
     expect(await cache.get(1, 'a', async () => 'made anew')).toBe('made anew');
   });
 
+  it('are bounded by their sizes, and one that is too large pushes none out', async () => {
+    const cache = new VersionCache<string>(5, ({ length }) => length);
+    const made: string[] = [];
+    for (const key of ['a', 'bb', 'too large', 'a', 'bb', 'cccc', 'cccc', 'a', 'bb']) {
+      await cache.get(1, key, async () => {
+        made.push(key);
+        return key;
+      });
+    }
+    expect(made).toEqual(['a', 'bb', 'too large', 'cccc', 'a', 'bb']);
+  });
+
   it('are no more than stated, the oldest going first', async () => {
     const cache = new VersionCache<number>(2);
     const { make, made } = counted();
