@@ -4,26 +4,27 @@
  * the first answer comes. The graphs are made once and kept under `.cache`.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { describeMachine, load, loadSentence } from './machine.ts';
 import { type SizeName, sizes } from './scale/large-graphs.ts';
+import { measureServer } from './scale/measure-server.ts';
 import type { SizeReport } from './scale/measure-size.ts';
-import { sizeTable } from './scale/report.ts';
+import { type Measured, sizeTable } from './scale/report.ts';
 
 const usage = `usage: npm run bench:scale -- [--size plain|field|world] [--only WORDS] [--json]
   --size   plain: 360,000 papers; field: the same with authors and topics; world: a million; all when not given
-  --only   only questions whose name has the words
+  --only   only questions whose name has the words; "server" for the whole server
   --json   the rows as JSON and nothing else`;
 
 const compiled = fileURLToPath(new URL('.', import.meta.url));
 const cache = fileURLToPath(new URL('../../../scale/', import.meta.url));
 /** Part of the names of the folders: raise it when what is written changes. */
-const layout = 3;
+const layout = 4;
 
-function main(): number {
+async function main(): Promise<number> {
   let options: { readonly size?: string; readonly only?: string; readonly json?: boolean };
   try {
     const text = { type: 'string' } as const;
@@ -36,11 +37,11 @@ function main(): number {
   }
   const names = (Object.keys(sizes) as SizeName[]).filter((name) => name === (options.size ?? name));
   const loads = [load()];
-  const reports = names.map((size) => {
-    const report = measure(size, options.only ?? '');
+  const reports = [];
+  for (const size of names) {
+    reports.push({ size, ...(await measure(size, options.only ?? '')) });
     loads.push(load());
-    return { size, ...report };
-  });
+  }
   if (options.json) console.log(JSON.stringify(reports, null, 2));
   else {
     const { processor, cores, node, date } = describeMachine();
@@ -50,7 +51,7 @@ function main(): number {
   return 0;
 }
 
-function measure(size: SizeName, only: string): SizeReport {
+async function measure(size: SizeName, only: string): Promise<Measured> {
   const folder = join(cache, `${size}-${layout}`);
   if (!existsSync(join(folder, 'graph.json'))) {
     console.error(`Making the graph "${size}", once: this takes minutes.`);
@@ -58,7 +59,9 @@ function measure(size: SizeName, only: string): SizeReport {
     // The first start reads the whole store and leaves the snapshot that others open.
     child('measure-size.js', [folder, 'nothing']);
   }
-  return JSON.parse(child('measure-size.js', [folder, only])) as SizeReport;
+  const engine = JSON.parse(child('measure-size.js', [folder, only])) as SizeReport;
+  const subjects = JSON.parse(readFileSync(join(folder, 'graph.json'), 'utf8'));
+  return { ...engine, server: 'server'.includes(only) ? await measureServer(folder, subjects) : null };
 }
 
 function child(script: string, args: readonly string[]): string {
@@ -72,4 +75,4 @@ function child(script: string, args: readonly string[]): string {
   return stdout;
 }
 
-process.exitCode = main();
+process.exitCode = await main();

@@ -14,8 +14,9 @@ export interface Served {
   stop(): Promise<void>;
 }
 
-export async function serveField(home: string): Promise<Served> {
-  const child = spawn(process.execPath, [resolve('dist/cli/main.js'), 'start', '--port', '0'], {
+/** @param command `serve` takes the graph that is there, without the bundled field */
+export async function serveField(home: string, command: 'start' | 'serve' = 'start'): Promise<Served> {
+  const child = spawn(process.execPath, [resolve('dist/cli/main.js'), command, '--port', '0'], {
     env: { ...process.env, STEMMA_HOME: home, STEMMA_OFFLINE: '1', STEMMA_RATE_LIMIT: '1000000', LOG_LEVEL: 'info' },
     stdio: ['ignore', 'pipe', 'pipe'],
   });

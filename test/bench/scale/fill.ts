@@ -3,6 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Citation } from '../../../graph/model/citation.ts';
 import { openStore } from '../../../graph/store/open-store.ts';
+import { openLibrary } from '../../../ingest/library/open-library.ts';
 import { randomNumbers } from '../data/copying-model.ts';
 import { type LargeGraph, largeGraph, type SizeName } from './large-graphs.ts';
 import type { Subjects } from './questions.ts';
@@ -40,6 +41,10 @@ async function fill(graph: LargeGraph, folder: string): Promise<Subjects> {
   const step = Math.floor(references.length / listed);
   const entries = Array.from({ length: listed }, (_, at) => lineFor(at + 1, graph.idOf(at * step)));
   await store.apply({ lists: [{ list: { id: 'reading', title: 'Reading', url: null }, entries }] });
+  // Without this, a server would fill the graph anew from its empty library.
+  const library = openLibrary({ path: store.location, create: true });
+  await store.apply({ origin: library.notes.state() });
+  library.close();
   await store.close();
   return subjects.choose(graph.idOf);
 }

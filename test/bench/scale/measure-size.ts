@@ -118,7 +118,7 @@ if ('after a change'.includes(only)) {
   await askAfterChanges(engine, subjects, async (question, ask) => add(question, [await cpuMsOf(ask)]));
 }
 const memory = { readyMb, askedMb, changedMb: residentMb() };
-// Last, because a server does this on a thread that gives its memory back.
+// Last, because a server does this in another process.
 for (const [question, ask] of Object.entries(dividing)) {
   if (question.includes(only)) add(question, [await cpuMsOf(() => ask(engine, subjects, 0))], false);
 }
