@@ -1,5 +1,5 @@
 /** Copies of the library, made and brought back by SQLite itself, also while other processes use it. */
-import { existsSync, rmSync } from 'node:fs';
+import { accessSync, constants, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { copyDatabase } from '../../graph/sqlite/copy-database.ts';
@@ -34,10 +34,10 @@ export function backUpLibrary(path: string, file: string): LibraryCounts {
 /**
  * Replaces everything in the library by what a backup holds, in one transaction, after the backup was read whole. What was
  * there before is kept in a file beside it. A graph that followed the library is filled anew.
- * @throws StemmaError `not-found`; `store-damaged`, `store-newer` for a file that is no whole backup; `store-busy`
+ * @throws StemmaError `not-found`, `bad-input`; `store-damaged`, `store-newer` for a file that is no whole backup; `store-busy`
  */
 export async function restoreLibrary(path: string, file: string, now: Date): Promise<Restored> {
-  if (!existsSync(file)) throw new StemmaError('not-found', `There is no file ${file}.`);
+  checkReadable(file);
   // A copy can be brought to the newest schema without touching the backup.
   const copy = `${resolve(path)}.restoring-${process.pid}`;
   const library = openLibrary({ path });
@@ -57,6 +57,19 @@ export async function restoreLibrary(path: string, file: string, now: Date): Pro
   } finally {
     library.close();
     for (const ending of ['', '-wal', '-shm']) rmSync(`${copy}${ending}`, { force: true });
+  }
+}
+
+function checkReadable(file: string): void {
+  try {
+    accessSync(file, constants.R_OK);
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') throw new StemmaError('not-found', `There is no file ${file}.`);
+    throw new StemmaError('bad-input', `${file} cannot be read (${code}).`, {
+      hint: 'The user who runs this command must be allowed to read the file and to enter its folder.',
+      cause,
+    });
   }
 }
 

@@ -1,4 +1,4 @@
-import { readdir, truncate, writeFile } from 'node:fs/promises';
+import { readdir, symlink, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCli, servedAt, startCli } from '../support/run-cli.ts';
@@ -50,6 +50,8 @@ describe('stemma backup and restore', () => {
     await runCli(['backup', 'cut.db'], { home });
     await truncate(join(home, 'cut.db'), 40_960);
     await writeFile(join(home, 'empty.db'), '');
+    // Unlike a file without permissions, a link to itself is unreadable for root too.
+    await symlink('loop.db', join(home, 'loop.db'));
     const files = (await readdir(home)).sort();
     for (const [command, file, message] of [
       ['backup', 'list.txt', /is there already/],
@@ -62,6 +64,7 @@ describe('stemma backup and restore', () => {
       ['restore', 'cut.db', /damaged/],
       ['restore', 'empty.db', /it is empty/],
       ['restore', 'none.db', /There is no file/],
+      ['restore', 'loop.db', /loop\.db cannot be read/],
     ] as const) {
       const { code, stderr } = await runCli([...command.split(' '), file], { home });
       expect([code === 0, stderr]).toEqual([false, expect.stringMatching(message)]);
