@@ -126,8 +126,9 @@ export class Library {
       for (const [table] of tables)
         this.#connection.exec(`DELETE FROM main.${table}; INSERT INTO main.${table} SELECT * FROM other.${table}`);
       // No graph has followed to here, so that each is filled anew.
+      // A graph that outlived its library is ahead of both counts, but never of the clock.
       const sql = 'UPDATE library_state SET change = max(change, ?1) + 1, forgotten = max(change, ?1) + 1';
-      this.#connection.run(sql, [change]);
+      this.#connection.run(sql, [Math.max(change, Date.now())]);
       return { ...result, now: this.size() };
     });
   }
