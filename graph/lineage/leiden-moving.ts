@@ -68,7 +68,7 @@ export function moveNodes(
     const end = offsets[v + 1]!;
     for (let e = offsets[v]!; e < end; e++) {
       const u = neighbours[e]!;
-      if (queued[u] === 1 || communityOf[u] === best) continue;
+      if ((queued[u]! | +(communityOf[u] === best)) !== 0) continue;
       queued[u] = 1;
       let tail = head + waiting++;
       if (tail >= nodeCount) tail -= nodeCount;

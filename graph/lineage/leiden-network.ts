@@ -36,10 +36,9 @@ export function toClusterNetwork(
   const neighbours = mergedRows(graph, offsets);
   const linkWeights = weighting === 'fractional' ? fractionalWeights(offsets, neighbours) : null;
   const nodeWeights = new Float64Array(paperCount).fill(quality === 'cpm' ? 1 : 0);
-  if (quality === 'modularity') {
-    for (let v = 0; v < paperCount; v++) {
-      for (let e = offsets[v]!; e < offsets[v + 1]!; e++) nodeWeights[v]! += linkWeights === null ? 1 : linkWeights[e]!;
-    }
+  for (let v = 0; v < paperCount && quality === 'modularity'; v++) {
+    if (linkWeights === null) nodeWeights[v] = offsets[v + 1]! - offsets[v]!;
+    else for (let e = offsets[v]!; e < offsets[v + 1]!; e++) nodeWeights[v]! += linkWeights[e]!;
   }
   return {
     nodeCount: paperCount,
@@ -83,13 +82,13 @@ function mergedRows(graph: CitationGraph, offsets: Uint32Array): Uint32Array {
     while (c < lastCitation) merged[size++] = citationSources[c++]!;
     offsets[v + 1] = size;
   }
-  return merged.slice(0, size);
+  return merged.subarray(0, size);
 }
 
 /**
  * Adds up the links of v by the group of their other end, in `weightTo`, zero before, and lists the groups in `touched`, which
- * has room for one more than there are. Gives how many. A group is listed when it is met first, without a branch, for it
- * would surprise too often.
+ * has room for one more than there are. Gives how many. A group is listed when it is met first, without a branch, which
+ * the processor could not predict: V8 compiles one for `a ? 1 : 0`, but not for `+a`.
  */
 export function addLinksByGroup(
   { offsets, neighbours, linkWeights }: Links,
@@ -98,23 +97,23 @@ export function addLinksByGroup(
   weightTo: Float64Array,
   touched: Uint32Array,
 ): number {
-  const end = offsets[v + 1]!;
+  const end = offsets[v + 1]! | 0;
   let count = 0;
   if (linkWeights === null) {
-    for (let e = offsets[v]!; e < end; e++) {
+    for (let e = offsets[v]! | 0; e < end; e++) {
       const group = groupOf[neighbours[e]!]!;
       const weight = weightTo[group]!;
       touched[count] = group;
-      count += weight === 0 ? 1 : 0;
+      count += +(weight <= 0);
       weightTo[group] = weight + 1;
     }
     return count;
   }
-  for (let e = offsets[v]!; e < end; e++) {
+  for (let e = offsets[v]! | 0; e < end; e++) {
     const group = groupOf[neighbours[e]!]!;
     const weight = weightTo[group]!;
     touched[count] = group;
-    count += weight === 0 ? 1 : 0;
+    count += +(weight <= 0);
     weightTo[group] = weight + linkWeights[e]!;
   }
   return count;
@@ -131,6 +130,9 @@ export function totalLinkWeight(network: ClusterNetwork): number {
   return total;
 }
 
+/** Vanishes when the weight of a link is added. */
+const nearlyZero = 1e-100;
+
 /**
  * The network whose nodes are the groups 0 … groupCount − 1 of `groupOf`; links between two groups become one. O(links).
  */
@@ -146,24 +148,24 @@ export function aggregate(network: ClusterNetwork, groupOf: Uint32Array, groupCo
   let size = 0;
   for (let group = 0; group < groupCount; group++) {
     const first = size;
+    // Not zero, so that the group is not listed as its own neighbour.
+    weightTo[group] = nearlyZero;
     for (let i = starts[group]!; i < starts[group + 1]!; i++) {
       const v = members[i]!;
       nodeWeights[group]! += network.nodeWeights[v]!;
       innerWeights[group]! += network.innerWeights[v]!;
-      const end = offsets[v + 1]!;
-      for (let e = offsets[v]!; e < end; e++) {
+      const end = offsets[v + 1]! | 0;
+      for (let e = offsets[v]! | 0; e < end; e++) {
         const other = groupOf[neighbours[e]!]!;
         const weight = linkWeights === null ? 1 : linkWeights[e]!;
-        if (other === group) {
-          innerWeights[group]! += weight / 2;
-          continue;
-        }
         const former = weightTo[other]!;
         newNeighbours[size] = other;
-        size += former === 0 ? 1 : 0;
+        size += +(former <= 0);
         weightTo[other] = former + weight;
       }
     }
+    innerWeights[group]! += (weightTo[group]! - nearlyZero) / 2;
+    weightTo[group] = 0;
     for (let e = first; e < size; e++) {
       const other = newNeighbours[e]!;
       newWeights[e] = weightTo[other]!;
@@ -174,8 +176,8 @@ export function aggregate(network: ClusterNetwork, groupOf: Uint32Array, groupCo
   return {
     nodeCount: groupCount,
     offsets: newOffsets,
-    neighbours: newNeighbours.slice(0, size),
-    linkWeights: newWeights.slice(0, size),
+    neighbours: newNeighbours.subarray(0, size),
+    linkWeights: newWeights.subarray(0, size),
     nodeWeights,
     innerWeights,
   };

@@ -78,7 +78,7 @@ function linksWithinCommunity(
     let sum = 0;
     for (let e = offsets[v]!; e < end; e++) {
       const u = neighbours[e]!;
-      const isInside = communityOf[u] === own ? 1 : 0;
+      const isInside = +(communityOf[u] === own);
       kept[size] = u;
       if (linkWeights !== null && keptWeights !== null) {
         keptWeights[size] = linkWeights[e]!;

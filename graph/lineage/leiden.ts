@@ -12,6 +12,7 @@
  * of time (a tenth cheaper, .001 lower), theta of .1 to 1 (lower), more inner repeats (no gain).
  */
 import type { CitationGraph } from './citation-graph.ts';
+import { identity } from './compressed-rows.ts';
 import { moveNodes } from './leiden-moving.ts';
 import {
   aggregate,
@@ -68,7 +69,7 @@ export function leidenOnNetwork(network: ClusterNetwork, options: LeidenOptions 
   const penalty = quality === 'cpm' || total === 0 ? resolution : resolution / (2 * total);
   const random = new Xorshift32(seed);
   let groupOf: Uint32Array =
-    start === undefined ? singletons(network.nodeCount) : startingGroups(start, network.nodeCount);
+    start === undefined ? identity(network.nodeCount) : startingGroups(start, network.nodeCount);
   let reached = start === undefined ? Number.NEGATIVE_INFINITY : qualityOf(network, groupOf, penalty);
   for (let round = 0; round < rounds; round++) {
     const improved = oneRound(network, groupOf, penalty, theta, random);
@@ -121,7 +122,7 @@ export function qualityOf(network: ClusterNetwork, groupOf: ArrayLike<number>, p
     sums[own]! += nodeWeights[v]!;
     inside += innerWeights[v]!;
     for (let e = offsets[v]!; e < offsets[v + 1]!; e++) {
-      if (groupOf[neighbours[e]!] === own) twiceInside += linkWeights === null ? 1 : linkWeights[e]!;
+      twiceInside += +(groupOf[neighbours[e]!] === own) * (linkWeights === null ? 1 : linkWeights[e]!);
     }
   }
   let squares = 0;
@@ -182,10 +183,6 @@ function compacted(groupOf: Uint32Array): Uint32Array {
     if (number === undefined) numbers.set(group, (number = numbers.size));
     return number;
   });
-}
-
-function singletons(count: number): Uint32Array {
-  return Uint32Array.from({ length: count }, (_, v) => v);
 }
 
 function startingGroups(start: ArrayLike<number>, count: number): Uint32Array {
