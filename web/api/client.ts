@@ -46,7 +46,8 @@ export interface SaidQuestion {
   readonly said: string;
 }
 export type Understood =
-  | SaidQuestion
+  /** `also`: less likely meanings. */
+  | (SaidQuestion & { readonly also?: readonly SaidQuestion[] })
   /** The words have several meanings. */
   | { readonly choices: readonly SaidQuestion[] }
   /** Why they are no question, and the nearest questions. */

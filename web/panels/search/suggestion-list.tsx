@@ -1,5 +1,7 @@
 /** The list under the search box. The input keeps the focus and has the keys. */
+
 import { useExplorer } from '../../state/context.ts';
+import { printNumber } from '../../state/print-number.ts';
 import { calledName, factsLine } from '../paper-words.ts';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
 import { useLoaded } from '../use-loaded.ts';
@@ -87,8 +89,20 @@ function Option({ suggestion, at, isMarked, choose }: OptionProps) {
     >
       {suggestion.is === 'paper' && <PaperOption suggestion={suggestion} />}
       {suggestion.is === 'offer' && <OfferOption suggestion={suggestion} />}
-      {suggestion.is === 'question' && <span dir="auto">{suggestion.asked.said}</span>}
+      {suggestion.is === 'question' && <QuestionOption suggestion={suggestion} />}
     </div>
+  );
+}
+
+function QuestionOption({ suggestion: { asked } }: { readonly suggestion: Extract<Suggestion, { is: 'question' }> }) {
+  const total = asked.question.of?.total;
+  return (
+    <>
+      <span dir="auto">{asked.said}</span>
+      {total !== undefined && (
+        <span class="search-preview muted">from the most cited of {printNumber(total)} papers</span>
+      )}
+    </>
   );
 }
 

@@ -31,15 +31,40 @@ export function suggestionsFor(
   found: readonly Paper[],
   offersOf: (paper: Paper) => readonly Offer[],
 ): Suggestions {
-  const asked = 'question' in understood ? understood : null;
-  const choices = 'choices' in understood ? understood.choices : [];
-  const questions = (all: readonly SaidQuestion[]): Suggestion[] =>
-    all.map((each) => ({ is: 'question', asked: each }));
-  const isName = asked === null || asked.question.ask === 'paper';
-  if (!isName) return { groups: [{ title: null, suggestions: questions([asked]) }], nothing: null };
+  return forQuestion(text, understood) ?? forName(text, understood, found, offersOf);
+}
+
+/** Null for a text that is only a name. */
+function forQuestion(text: string, understood: Understood): Suggestions | null {
+  const isQuestion = ({ question }: SaidQuestion) => question.ask !== 'paper';
+  if ('question' in understood && isQuestion(understood)) {
+    const { also = [], ...asked } = understood;
+    return {
+      groups: [...group(null, questions([asked])), ...group('Or did you mean', questions(also))],
+      nothing: null,
+    };
+  }
+  if ('choices' in understood && understood.choices.some(isQuestion)) {
+    return { groups: group('Which do you mean?', questions(understood.choices)), nothing: null };
+  }
   if ('notUnderstood' in understood && looksLikeQuestion(text)) {
     return { groups: group('The nearest questions', questions(understood.nearest)), nothing: 'not-understood' };
   }
+  return null;
+}
+
+function questions(all: readonly SaidQuestion[]): Suggestion[] {
+  return all.map((asked) => ({ is: 'question', asked }));
+}
+
+function forName(
+  text: string,
+  understood: Understood,
+  found: readonly Paper[],
+  offersOf: (paper: Paper) => readonly Offer[],
+): Suggestions {
+  const asked = 'question' in understood ? understood : null;
+  const choices = 'choices' in understood ? understood.choices : [];
   const matching = found.filter((paper) => isNamedBy(paper, text));
   const [meant] = asked === null || isSet(asked) ? [] : found.filter(({ id }) => id === meantPaper(asked));
   const named = [

@@ -30,6 +30,17 @@ describe('suggestions', () => {
     expect(groups).toEqual([{ title: null, suggestions: [{ is: 'question', asked: builds }] }]);
   });
 
+  it('give each meaning of a question whose name has several', () => {
+    const other = { ...builds, said: 'What builds on RAFT (2020)?' };
+    for (const understood of [{ choices: [builds, other] }, { ...builds, also: [other] }]) {
+      const { groups, nothing } = suggestionsFor('what builds on raft', understood, [raft], offers);
+      expect(groups.flatMap(({ suggestions }) => suggestions)).toEqual(
+        [builds, other].map((asked) => ({ is: 'question', asked })),
+      );
+      expect(nothing).toBeNull();
+    }
+  });
+
   it('give the paper first, then what can be asked of it', () => {
     const { groups, nothing } = suggestionsFor('raft', noQuestion, [raft, paper('y', { title: 'Paxos' })], offers);
     expect(groups.map(({ suggestions }) => suggestions.map(({ is }) => is))).toEqual([['paper'], ['offer']]);
