@@ -88,7 +88,7 @@ export {
   scholarlyKinds,
   summarizeList,
 } from './model/reading-list.ts';
-export { type PrerequisiteFacts, reasonsInWords, restsOn } from './model/reasons-in-words.ts';
+export { onlyBeside, type PrerequisiteFacts, reasonsInWords, restsOn } from './model/reasons-in-words.ts';
 export { shorten } from './model/shorten.ts';
 export type { System } from './model/system.ts';
 export type {

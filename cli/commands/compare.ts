@@ -1,5 +1,5 @@
 /** `stemma compare`: two papers, topics or systems beside each other. */
-import { type Comparison, describePaper, restsOn } from '../../graph/index.ts';
+import { type Comparison, describePaper, onlyBeside, restsOn } from '../../graph/index.ts';
 import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
 
 export async function compareCommand(names: readonly [string, string], options: AskingOptions): Promise<void> {
@@ -18,13 +18,13 @@ export function comparisonInWords(answer: Comparison): string {
     [`Only ${of.text} ${restsOn(of.text)}`, answer.restsOnlyFirst, totals.restsOnlyFirst],
     [`Only ${and.text} ${restsOn(and.text)}`, answer.restsOnlySecond, totals.restsOnlySecond],
     ['Papers that build on both', answer.buildOnBoth, totals.buildOnBoth],
-    [`Papers that build on ${of.text} only`, answer.onlyFirst, totals.onlyFirst],
-    [`Papers that build on ${and.text} only`, answer.onlySecond, totals.onlySecond],
+    [`Papers that build on ${of.text}${onlyBeside(and)}`, answer.onlyFirst, totals.onlyFirst],
+    [`Papers that build on ${and.text}${onlyBeside(of)}`, answer.onlySecond, totals.onlySecond],
   ];
   const used: readonly (readonly [string, Comparison['systems']['both']])[] = [
     ['Systems built on both', systems.both],
-    [`Systems built on ${of.text} only`, systems.onlyFirst],
-    [`Systems built on ${and.text} only`, systems.onlySecond],
+    [`Systems built on ${of.text}${onlyBeside(and)}`, systems.onlyFirst],
+    [`Systems built on ${and.text}${onlyBeside(of)}`, systems.onlySecond],
   ];
   return [
     ...(says === '' ? [] : [says, '']),

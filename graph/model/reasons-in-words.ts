@@ -37,3 +37,8 @@ export function reasonsInWords({ support, why }: PrerequisiteFacts, nameOf: (id:
 export function restsOn(subject: string): string {
   return /^[a-z].*[^sui]s$/.test(subject.split(' ').at(-1)!) ? 'rest on' : 'rests on';
 }
+
+/** " only", unless the other side is a topic: Dynamo uses vector clocks, but cites Lamport alone. */
+export function onlyBeside(other: { readonly kind: string }): string {
+  return other.kind === 'topic' ? '' : ' only';
+}

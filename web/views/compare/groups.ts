@@ -1,6 +1,6 @@
 /** The groups of a comparison in words, and what the picture shows of each. Pure. */
 import { labelsOf } from '../../../graph/model/paper-label.ts';
-import { restsOn } from '../../../graph/model/reasons-in-words.ts';
+import { onlyBeside, restsOn } from '../../../graph/model/reasons-in-words.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
 import type { CompareGroup, CompareItem } from '../../layouts/compare-layout.ts';
 import { printNumber } from '../../state/print-number.ts';
@@ -23,9 +23,9 @@ export function partTitle({ of, and }: Pick<Comparison, 'of' | 'and'>, part: Par
     restsOnlyFirst: `Only ${of.text} ${restsOn(of.text)}`,
     common: 'Both rest on',
     restsOnlySecond: `Only ${and.text} ${restsOn(and.text)}`,
-    onlyFirst: `Builds on ${of.text} only`,
+    onlyFirst: `Builds on ${of.text}${onlyBeside(and)}`,
     buildOnBoth: 'Builds on both',
-    onlySecond: `Builds on ${and.text} only`,
+    onlySecond: `Builds on ${and.text}${onlyBeside(of)}`,
   };
   return titles[part];
 }
