@@ -53,6 +53,10 @@ export function wordsOf(text: string): Word[] {
   });
 }
 
+export function isQuoted({ folded }: Word): boolean {
+  return folded === quoted;
+}
+
 /** The words as a name, without the punctuation around them. */
 export function nameOf(words: readonly Word[]): string {
   return words

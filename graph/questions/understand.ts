@@ -11,7 +11,7 @@ import { nearestQuestions } from './nearest-questions.ts';
 import { readFreely } from './read-freely.ts';
 import { type ReadOptions, readQuestion } from './read-question.ts';
 import type { Ask, Reading } from './reading.ts';
-import { isKnownWord, wordsOf } from './sentence.ts';
+import { isKnownWord, isQuoted, wordsOf } from './sentence.ts';
 import { correctSpelling } from './spelling.ts';
 import { reversing } from './vocabulary.ts';
 
@@ -34,7 +34,15 @@ export async function understand(text: string, names: Names, options: ReadOption
     // Many lists have a section "Papers".
     return isAllGrammar(name) ? meanings.filter(({ subject }) => subject.kind !== 'section') : meanings;
   });
-  const thorough = remembered((name) => (isAllGrammar(name) ? quick(name) : names.meanings(name)));
+  // Each word of "learning algorithms" occurs in questions. In quotes, it is a name all the same.
+  const inQuotes = new Set(
+    wordsOf(text)
+      .filter(isQuoted)
+      .map((word) => word.text),
+  );
+  const thorough = remembered((name) =>
+    isAllGrammar(name) && !inQuotes.has(name) ? quick(name) : names.meanings(name),
+  );
   const exactly = remembered(async (name) =>
     (await (isAllGrammar(name) ? quick(name) : names.meanings(name, 'exact'))).filter(({ isExact }) => isExact),
   );

@@ -7,7 +7,7 @@ import { typingErrors } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 import { searchPapers } from '../queries/search.ts';
 import { AuthorNames, isCalled } from './author-names.ts';
-import { contentWords, matchPaper } from './match-paper.ts';
+import { contentWords, matchPaper, titlesWith } from './match-paper.ts';
 import { type NamedThing, type NamedThings, nameWeights } from './named-things.ts';
 import { noIndex, type TitleIndex } from './title-index.ts';
 
@@ -21,7 +21,8 @@ const clearlyMore = 3;
 const suggested = 4;
 /** Titles that must have a phrase before it is a topic. */
 const leastTitles = 3;
-const manyTitles = 30;
+/** Of the `searched` papers that have its words. */
+const manyTitles = 20;
 
 export class GraphNames implements Names {
   readonly #store: GraphStore;
@@ -60,7 +61,7 @@ export class GraphNames implements Names {
         ...(await Promise.all(fitting.map(({ paper, weight, isExact }) => this.#paperMeaning(paper, weight, isExact)))),
         ...authors,
       ]);
-    if (authors.length > 0 || fitting.some(({ isExact }) => isExact)) return found();
+    if (authors.length > 0 || fitting.some(({ isExact }) => isExact)) return this.#besideTopic(text, await found());
     if (wanted === 'exact') return [];
     const whole = this.#things.topicWithHalf(text);
     if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
@@ -123,11 +124,15 @@ export class GraphNames implements Names {
         return same.some(({ kind, weight }) => kind !== 'paper' && weight >= best) ? `${name} (paper)` : name;
       }
     }
-    const alike = (await this.#papersLike(paper.title)).filter(
+    const like = await this.#papersLike(paper.title);
+    const alike = like.filter(
       (other) =>
         matchPaper(fold(paper.title), other) === 'title' && (other.status === 'full' || paper.status === 'stub'),
     );
-    return alike.length === 1 && this.#things.called(paper.title).length === 0 ? paper.title : paper.id;
+    if (alike.length !== 1 || this.#things.called(paper.title).length > 0) return paper.id;
+    return /\s/.test(paper.title) && titlesWith(paper.title, like) >= manyTitles
+      ? `${paper.title} (paper)`
+      : paper.title;
   }
 
   async #byIdentifier(typed: string): Promise<Meaning[]> {
@@ -196,9 +201,7 @@ export class GraphNames implements Names {
 
   /** A phrase that several titles have is a topic, whether papers carry its name or not: "vector clocks". */
   async #asTopic(text: string, papers: readonly CountedPaper[], least = leastTitles): Promise<readonly Meaning[]> {
-    const phrase = ` ${fold(text).replace(/s$/, '')}`;
-    const titled = papers.filter(({ title }) => ` ${fold(title)}`.includes(phrase));
-    if (titled.length < least) return [];
+    if (titlesWith(text, papers) < least) return [];
     const ids = await this.#index.papersOfWords(text);
     const subject: Subject = { text, kind: 'topic', papers: ids.slice(0, mostPapers) };
     return ids.length === 0
@@ -211,6 +214,14 @@ export class GraphNames implements Names {
     if (!/\s/.test(text)) return [];
     const topic = await this.#asTopic(text, await this.#papersWith(searchWords(text)), manyTitles);
     return topic.map((meaning) => ({ ...meaning, isExact: true, weight: nameWeights.title }));
+  }
+
+  /** "Deep learning" is a topic, and the title of some papers. */
+  async #besideTopic(text: string, others: readonly Meaning[]): Promise<readonly Meaning[]> {
+    const [topic] = others.every(({ subject }) => subject.kind === 'paper') ? await this.#asCommonPhrase(text) : [];
+    if (topic === undefined) return others;
+    const name = others.some(({ weight }) => weight >= topic.weight) ? `${text} (topic)` : text;
+    return sorted([...others.slice(0, mostMeanings - 1), { ...topic, subject: { ...topic.subject, text: name } }]);
   }
 
   /** Whether any paper has a word that begins so. */

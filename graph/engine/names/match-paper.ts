@@ -13,7 +13,7 @@ const leastWords = 3;
 /** Titles are compared without articles in front and additions such as "(Extended Version)" behind. */
 export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | null {
   const title = fold(paper.title);
-  const titles = [title, fold(paper.title.replace(/\s*\([^()]*\)$/, ''))];
+  const titles = paper.title.endsWith(')') ? [title, fold(paper.title.replace(/\s*\([^()]*\)$/, ''))] : [title];
   if (titles.some((one) => withoutArticle(one) === withoutArticle(folded))) return 'title';
   const words = contentWords(folded);
   const surnames = paper.authors.flatMap(({ name }) => fold(surname(name)).split(' '));
@@ -27,6 +27,12 @@ export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | nu
   const isBeginning = withoutArticle(title).startsWith(`${withoutArticle(folded)} `) && paper.status === 'full';
   if (isBeginning && others.length > 1) return 'title-words';
   return others.length >= leastWords && others.length >= leastShare * titleWords.length ? 'title-words' : null;
+}
+
+/** Counts the titles that have the phrase, in singular or plural. */
+export function titlesWith(text: string, papers: readonly CountedPaper[]): number {
+  const phrase = ` ${fold(text).replace(/s$/, '')}`;
+  return papers.filter(({ title }) => ` ${fold(title)}`.includes(phrase)).length;
 }
 
 export function contentWords(folded: string): string[] {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { openEngine } from '../../../../graph/engine/open-engine.ts';
 import { mostOfTopic } from '../../../../graph/lineage/carried-topic.ts';
+import { sayQuestion } from '../../../../graph/questions/say-question.ts';
 import { storedPaper, storeWith } from './small-graph.ts';
 
 const about = (id: string, ...topics: string[]) => storedPaper({ id, notes: { topics } });
@@ -75,3 +76,36 @@ it('takes a phrase that titles have for a topic, not for a typing error', async 
     question: { ask: 'descendants', of: { kind: 'topic', text: 'particle swarm' } },
   });
 });
+
+it('takes such a phrase for a topic only in quotes, if questions use each of its words', async () => {
+  const papers = [1, 2, 3].map((at) => storedPaper({ id: `p${at}`, title: `Task ${at} by learning algorithms` }));
+  const engine = openEngine({ store: await storeWith({ papers }) });
+  const understood = (text: string) => engine.understand(text, { thisYear: 2026 });
+  expect(await understood('what builds on "learning algorithms"')).toMatchObject({
+    question: { ask: 'descendants', of: { kind: 'topic', text: 'learning algorithms' } },
+  });
+  expect(await understood('what builds on learning algorithms')).toMatchObject({ is: 'not-understood' });
+});
+
+it.each([
+  ['full', 'study plan for', 'topic'],
+  ['full', 'what builds on', 'paper'],
+  ['stub', 'what builds on', 'topic'],
+] as const)(
+  'reads a common phrase that is the title of a %s paper, after "%s", as a %s',
+  async (status, asked, kind) => {
+    const papers = [
+      storedPaper({ id: 'book', title: 'Speech Recognition', status }),
+      ...Array.from({ length: 40 }, (_, at) =>
+        storedPaper({ id: `p${at}`, title: `Task ${at} in speech recognition` }),
+      ),
+    ];
+    const engine = openEngine({ store: await storeWith({ papers }) });
+    const understood = await engine.understand(`${asked} speech recognition`, { thisYear: 2026 });
+    if (understood.is !== 'understood') throw new Error(understood.is);
+    expect(understood.question.of?.kind).toBe(kind);
+    expect(understood.also).toHaveLength(status === 'full' ? 1 : 0);
+    for (const question of [understood.question, ...understood.also])
+      expect(await engine.understand(sayQuestion(question), { thisYear: 2026 })).toMatchObject({ question });
+  },
+);
