@@ -139,6 +139,18 @@ int main(int argc, char **argv) {
     }
     return sum;
   });
+  // The bound: one read at a random place in 1 MiB for each citation that the walks look at.
+  uint64_t looks = 0;
+  for (uint32_t hub : hubs)
+    for (uint32_t i = walk.levels(hub, graph.papers, nullptr); i-- > 0;)
+      looks += graph.citationOffsets[walk.queue[i] + 1] - graph.citationOffsets[walk.queue[i]];
+  Numbers table(1 << 18, 1);
+  measure("gathers", [&] {
+    const volatile uint32_t *places = table.data();
+    uint32_t random = 1, sum = 0;
+    for (uint64_t i = 0; i < looks; i++) sum += places[(random = random * 1664525 + 1013904223) >> 14];
+    return double(sum);
+  });
   rusage usage;
   getrusage(RUSAGE_SELF, &usage);
   std::printf("{\"engine\":\"floor\",\"version\":\"%s\",\"operations\":{%s},\"figures\":{\"peakMb\":%.1f}}", "g++ " __VERSION__ " -O3",

@@ -55,6 +55,14 @@ const goals: readonly Goal[] = [
     bounds: [
       toBestC('all', 'descendants', 0.45),
       atMostTimes({ what: 'all', operation: 'descendants', atMost: 1.25, engines: ['floor'], name: 'C++ floor' }),
+      atMostTimes({
+        what: 'all',
+        operation: 'descendants',
+        atMost: 1.35,
+        engines: ['floor'],
+        others: ['gathers'],
+        name: 'gather bound',
+      }),
     ],
   },
   {
