@@ -25,12 +25,17 @@ export function completeList(
   titles: WordIndex,
   given: readonly PaperWeight[],
 ): readonly PaperWeight[] {
-  const once = fusedRanking(graph, titles, given);
-  const joined = once.slice(0, joining).map(([paper]): PaperWeight => [paper, 1 / joining]);
-  return fusedRanking(graph, titles, [...given, ...joined]);
+  const once = fusedRanking(graph, titles, given, joining);
+  const joined = once.map(([paper]): PaperWeight => [paper, 1 / joining]);
+  return fusedRanking(graph, titles, [...given, ...joined], listLength);
 }
 
-function fusedRanking(graph: CitationGraph, titles: WordIndex, list: readonly PaperWeight[]): readonly PaperWeight[] {
+function fusedRanking(
+  graph: CitationGraph,
+  titles: WordIndex,
+  list: readonly PaperWeight[],
+  limit: number,
+): readonly PaperWeight[] {
   const rankings = [
     { ranking: votes(graph, list), share: 1 },
     { ranking: walk(graph, list), share: 1 },
@@ -42,7 +47,7 @@ function fusedRanking(graph: CitationGraph, titles: WordIndex, list: readonly Pa
         fused.add(paper, share * Math.log((listLength + 10) / (place + 10)));
       });
     }
-    return fused.heaviest(graph, listLength);
+    return fused.heaviest(graph, limit);
   });
 }
 

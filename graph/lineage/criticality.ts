@@ -16,17 +16,23 @@ export interface CriticalPapers {
 /** Walks from the highest papers toward older ones, one lower at each step. */
 export function criticalPapers(counts: SearchPathCounts): CriticalPapers {
   const { heights, first } = counts;
-  const most = highest(heights);
-  const found = new Set<number>();
-  for (let at = heights.indexOf(most); at >= 0 && most > 1; at = heights.indexOf(most, at + 1)) found.add(first + at);
+  const found = new Set(highest(heights).map((place) => first + place));
+  const [top] = found;
   for (const u of found)
     for (const cited of referencesIn(counts, u))
       if (heights[cited - first] === heights[u - first]! - 1) found.add(cited);
-  return { longest: most - 1, papers: new Uint32Array(found).sort() };
+  return { longest: top === undefined ? 0 : heights[top - first]! - 1, papers: new Uint32Array(found).sort() };
 }
 
-function highest(heights: Int32Array): number {
-  let most = 1;
-  for (let place = 0; place < heights.length; place++) if (heights[place]! > most) most = heights[place]!;
-  return most;
+/** The places of the highest papers that cite any. */
+function highest(heights: Int32Array): number[] {
+  let most = 2;
+  const places: number[] = [];
+  for (let place = 0; place < heights.length; place++) {
+    if (heights[place]! < most) continue;
+    if (heights[place]! > most) places.length = 0;
+    most = heights[place]!;
+    places.push(place);
+  }
+  return places;
 }
