@@ -79,7 +79,7 @@ export async function followLibrary(
   const isOther = origin !== null && origin.library !== now.library;
   if (isOther && graph.location !== library.location) {
     throw new StemmaError('wrong-use', `The graph at ${graph.location} was filled from another library.`, {
-      hint: `Name another graph, or use the library that it belongs to; this one is ${library.location}.`,
+      hint: `Name another graph, or use the library that it belongs to; this one is ${library.location}. If nobody needs that graph, empty it: see "Empty it" in docs/neo4j.md.`,
     });
   }
   const run = new Following(library, graph, onProgress);

@@ -16,7 +16,9 @@ export function errorHandler(log: Log | undefined, hidePaths: (text: string) => 
     if (error === clientLeft) return;
     const problem = toHttpProblem(error);
     const { status } = problemKinds[problem.code];
-    if (status >= 500) log?.error({ id: requestIdOf(response), err: error }, problem.message);
+    // A busy graph, as during each start, is no fault. The request has its own line.
+    if (status >= 500 && problem.code !== 'store-busy')
+      log?.error({ id: requestIdOf(response), err: error }, problem.message);
     if (response.headersSent) {
       next(error);
       return;
