@@ -43,7 +43,7 @@ function fusedRanking(
   ];
   return withSums(graph, (fused) => {
     for (const { ranking, share } of rankings) {
-      ranking.forEach(([paper], place) => {
+      ranking.forEach((paper, place) => {
         fused.add(paper, share * Math.log((listLength + 10) / (place + 10)));
       });
     }
@@ -52,7 +52,7 @@ function fusedRanking(
 }
 
 /** A paper that cites much of the list votes for all that it cites, and is not punished for citing much, as surveys do. */
-function votes(graph: CitationGraph, list: readonly PaperWeight[]): readonly PaperWeight[] {
+function votes(graph: CitationGraph, list: readonly PaperWeight[]): number[] {
   const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
   const strongest = withSums(graph, (agreement) => {
     for (const [paper, weight] of list) {
@@ -70,7 +70,7 @@ function votes(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pap
     for (const [citing, vote] of strongest) scores.addRow(referenceOffsets, referenceTargets, citing, vote);
     discountFame(scores, citationOffsets);
     for (const [citing, vote] of strongest) scores.add(citing, vote);
-    return scores.heaviest(graph, listLength);
+    return scores.ranking(graph, listLength);
   });
 }
 
@@ -82,7 +82,7 @@ function discountFame({ papers, weights }: WeightSums, citationOffsets: Uint32Ar
 }
 
 /** Where a walk of one and two steps from the list ends, along references and citations alike. */
-function walk(graph: CitationGraph, list: readonly PaperWeight[]): readonly PaperWeight[] {
+function walk(graph: CitationGraph, list: readonly PaperWeight[]): number[] {
   return withSums(graph, (near) => {
     for (const [paper, weight] of list) step(graph, paper, weight, near);
     return withSums(graph, (reached) => {
@@ -91,7 +91,7 @@ function walk(graph: CitationGraph, list: readonly PaperWeight[]): readonly Pape
         step(graph, papers[i]!, weights[papers[i]!]! / 2, reached);
         reached.add(papers[i]!, weights[papers[i]!]!);
       }
-      return reached.heaviest(graph, listLength);
+      return reached.ranking(graph, listLength);
     });
   });
 }
@@ -104,7 +104,7 @@ function step(graph: CitationGraph, paper: number, weight: number, reached: Weig
   reached.addRow(citationOffsets, citationSources, paper, parcel);
 }
 
-function alikeTitles(graph: CitationGraph, titles: WordIndex, list: readonly PaperWeight[]): readonly PaperWeight[] {
+function alikeTitles(graph: CitationGraph, titles: WordIndex, list: readonly PaperWeight[]): number[] {
   const weights = new Map<number, number>();
   for (const [paper, weight] of list) {
     for (const word of wordsOfPaper(titles, paper)) weights.set(word, (weights.get(word) ?? 0) + weight);
@@ -112,6 +112,6 @@ function alikeTitles(graph: CitationGraph, titles: WordIndex, list: readonly Pap
   const most = [...weights].sort((a, b) => b[1] - a[1] || a[0] - b[0]).slice(0, heaviestWords);
   return withSums(graph, (scores) => {
     searchTitles(titles, most, scores);
-    return scores.heaviest(graph, listLength);
+    return scores.ranking(graph, listLength);
   });
 }

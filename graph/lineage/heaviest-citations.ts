@@ -16,11 +16,9 @@ export interface WeightedCitation {
  */
 export function heaviestCitations(counts: SearchPathCounts, k: number): WeightedCitation[] {
   const kept: WeightedCitation[] = [];
-  const [arriving, leaving] = [counts.below.mantissas, counts.leaving.mantissas];
   // A little less than the lightest kept weight, so that what is passed over is no tie either.
   let floor = 0;
-  for (let place = 0; place < leaving.length && k > 0; place++) {
-    if (arriving[2 * place]! * leaving[place]! <= floor) continue;
+  for (let place = nextAbove(counts, 0, floor); place >= 0 && k > 0; place = nextAbove(counts, place + 1, floor)) {
     const citing = counts.first + place;
     for (const cited of referencesIn(counts, citing)) {
       keep(kept, { citing, cited, weight: searchPathWeight(counts, citing, cited) }, k);
@@ -28,6 +26,15 @@ export function heaviestCitations(counts: SearchPathCounts, k: number): Weighted
     if (counts.arePlain && kept.length === k) floor = kept[k - 1]!.weight.mantissa * 0.999;
   }
   return kept;
+}
+
+/** Finds the next place with more paths through its paper than `floor`; -1 if there is none. */
+function nextAbove(counts: SearchPathCounts, from: number, floor: number): number {
+  const arriving = counts.below.mantissas;
+  const leaving = counts.leaving.mantissas;
+  for (let place = from; place < leaving.length; place++)
+    if (arriving[2 * place]! * leaving[place]! > floor) return place;
+  return -1;
 }
 
 /** Puts a citation in its place among the k heaviest so far; one of equal weight that came before stays before. */

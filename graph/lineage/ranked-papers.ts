@@ -4,11 +4,6 @@
  */
 import { type CitationGraph, timesCited, unknownYear } from './citation-graph.ts';
 
-export interface ScoredPaper {
-  readonly paper: number;
-  readonly score: number;
-}
-
 /** Negative when `a` stands before `b`. Scores are indexed by paper number. */
 export function compareByScore(graph: CitationGraph, scores: Float64Array, a: number, b: number): number {
   // Return whole numbers: a sort would allocate an object for each fraction.
@@ -33,7 +28,7 @@ export function topPapers(
   scores: Float64Array,
   limit: number,
   leastScore = Number.NEGATIVE_INFINITY,
-): ScoredPaper[] {
+): number[] {
   if (limit <= 0) return [];
   const guess = Math.max(leastScore, guessLeastScore(candidates, scores, limit));
   const most = Math.min(4 * limit, placeRange);
@@ -42,10 +37,7 @@ export function topPapers(
   const best = areAllThere
     ? roughlySorted(likely, scores)
     : heapOfBest(graph, candidates, scores, limit, likely.length < limit ? leastScore : guess);
-  return best
-    .sort((a, b) => compareByScore(graph, scores, a, b))
-    .slice(0, limit)
-    .map((paper) => ({ paper, score: scores[paper]! }));
+  return best.sort((a, b) => compareByScore(graph, scores, a, b)).slice(0, limit);
 }
 
 /** The first `most` candidates that have at least this score. */
@@ -62,10 +54,15 @@ const placeRange = 2 ** 16;
 
 /** Sorts by scores in single precision, without a function to compare. An exact sort then finds nearly all in order. */
 function roughlySorted(papers: readonly number[], scores: Float64Array): number[] {
-  const rounded = new Float32Array(papers.map((paper) => scores[paper]!));
+  const rounded = new Float32Array(1);
   // The bits of positive numbers ascend with them.
   const bits = new Int32Array(rounded.buffer);
-  const keys = new Float64Array(papers.map((_, place) => place - bits[place]! * placeRange)).sort();
+  const keys = new Float64Array(papers.length);
+  for (let place = 0; place < keys.length; place++) {
+    rounded[0] = scores[papers[place]!]!;
+    keys[place] = place - bits[0]! * placeRange;
+  }
+  keys.sort();
   return papers.map((_, rank) => papers[keys[rank]! & (placeRange - 1)]!);
 }
 

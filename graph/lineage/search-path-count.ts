@@ -25,7 +25,7 @@ import {
   setScaled,
 } from './scaled-numbers.ts';
 import type { Steps } from './steps.ts';
-import { rowEnd, rowOf, type WalkRows } from './walk-rows.ts';
+import { rowEnd, type WalkRows } from './walk-rows.ts';
 
 export const searchPathMethods = ['spc', 'splc', 'spnp'] as const;
 export type SearchPathMethod = (typeof searchPathMethods)[number];
@@ -95,7 +95,11 @@ export function sumThrough(counts: Counts, citing: number, cited: number): Scale
 /** The references of a paper within the collection, ascending. */
 export function referencesIn({ references, first, heights }: Counts, paper: number): number[] {
   const within: number[] = [];
-  for (const cited of rowOf(references, paper)) if (cited >= first && heights[cited - first]! > 0) within.push(cited);
+  const end = rowEnd(references, paper);
+  for (let e = references.offsets[paper]!; e < end; e++) {
+    const cited = references.targets[e]!;
+    if (cited >= first && heights[cited - first]! > 0) within.push(cited);
+  }
   return within;
 }
 

@@ -37,14 +37,7 @@ export function similarPapers(graph: CitationGraph, paper: number, { limit = 20 
     // Pack both counts into one number, so that one array is enough.
     addCoCitations(graph, citers, scores);
     addCouplings(graph, paper, scores, couplingUnit);
-    const { papers, weights } = scores;
-    for (let i = 0; i < papers.length; i++) {
-      const other = papers[i]!;
-      const shared = Math.floor(weights[other]! / couplingUnit);
-      const together = weights[other]! - shared * couplingUnit;
-      weights[other] =
-        other === paper || together + shared < smallestOverlap ? 0 : scoreOf(graph, paper, other, together, shared);
-    }
+    countsToScores(graph, paper, scores);
     return scores.heaviest(graph, limit);
   });
   return best.map(([other, score]) => ({
@@ -53,6 +46,16 @@ export function similarPapers(graph: CitationGraph, paper: number, { limit = 20 
     coCitations: commonCount(citers, citersOf(graph, other)),
     sharedReferences: commonCount(referencesOf(graph, paper), referencesOf(graph, other)),
   }));
+}
+
+function countsToScores(graph: CitationGraph, paper: number, { papers, weights }: WeightSums): void {
+  for (let i = 0; i < papers.length; i++) {
+    const other = papers[i]!;
+    const shared = Math.floor(weights[other]! / couplingUnit);
+    const together = weights[other]! - shared * couplingUnit;
+    weights[other] =
+      other === paper || together + shared < smallestOverlap ? 0 : scoreOf(graph, paper, other, together, shared);
+  }
 }
 
 /** Counts for each paper how many of `citers` cite it. */

@@ -51,11 +51,13 @@ export class WeightSums {
   }
 
   /** The heaviest, heaviest first; ties: older, then number. Papers whose weight was set to 0 are left out. */
+  ranking(graph: CitationGraph, limit: number): number[] {
+    return topPapers(graph, this.papers, this.weights, limit, Number.MIN_VALUE);
+  }
+
+  /** The same with their weights. */
   heaviest(graph: CitationGraph, limit: number): PaperWeight[] {
-    return topPapers(graph, this.papers, this.weights, limit, Number.MIN_VALUE).map(({ paper, score }) => [
-      paper,
-      score,
-    ]);
+    return this.ranking(graph, limit).map((paper) => [paper, this.weights[paper]!]);
   }
 
   clear(): void {

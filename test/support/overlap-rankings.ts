@@ -1,8 +1,12 @@
 /** Papers ranked by co-citation or coupling alone, as other libraries rank them: what the oracles are compared with. */
 import { type CitationGraph, citersOf, referenceCount, timesCited } from '../../graph/lineage/citation-graph.ts';
-import type { ScoredPaper } from '../../graph/lineage/ranked-papers.ts';
 import { addCoCitations, addCouplings } from '../../graph/lineage/similar-papers.ts';
 import { type WeightSums, withSums } from '../../graph/lineage/weighted-papers.ts';
+
+interface ScoredPaper {
+  readonly paper: number;
+  readonly score: number;
+}
 
 export interface OverlapOptions {
   /** The plain `count` (default) or `salton`: count / sqrt(degree · degree). */

@@ -15,9 +15,7 @@ describe('topPapers', () => {
           const scores = Float64Array.from(raw);
           const all = raw.map((_, paper) => paper);
           const expected = [...all].sort((a, b) => compareByScore(graph, scores, a, b)).slice(0, limit);
-          expect(topPapers(graph, new Uint32Array(all.reverse()), scores, limit).map(({ paper }) => paper)).toEqual(
-            expected,
-          );
+          expect(topPapers(graph, new Uint32Array(all.reverse()), scores, limit)).toEqual(expected);
         },
       ),
     );
@@ -41,15 +39,13 @@ describe('topPapers', () => {
       [1500, -9],
     ] as const) {
       const expected = sorted.filter((paper) => scores[paper]! >= least).slice(0, limit);
-      expect(topPapers(graph, all, scores, limit, least).map(({ paper }) => paper)).toEqual(expected);
+      expect(topPapers(graph, all, scores, limit, least)).toEqual(expected);
     }
   });
 
   it('puts papers without a year after all others of the same score', () => {
     const { graph } = draw({ papers: { a: null, b: 2020, c: 1990 }, citations: [] });
-    const ids = topPapers(graph, Uint32Array.of(0, 1, 2), new Float64Array(3), 3).map(({ paper }) =>
-      graph.ids.at(paper),
-    );
+    const ids = topPapers(graph, Uint32Array.of(0, 1, 2), new Float64Array(3), 3).map((paper) => graph.ids.at(paper));
     expect(ids).toEqual(['c', 'b', 'a']);
   });
 });
