@@ -28,6 +28,8 @@ export interface SizeReport {
     readonly mostMs: number;
     /** In the first round, where the time of V8's compiler threads counts too. */
     readonly firstP95Ms: number | null;
+    /** The longest time on the clock. It leaves out what V8 compiles and collects on other threads meanwhile. */
+    readonly mostWallMs: number;
     /** Dividing into subjects has none. */
     readonly hasGoal: boolean;
   }[];
@@ -40,18 +42,43 @@ const { title, ...subjects } = JSON.parse(readFileSync(join(folder, 'graph.json'
 const rows: SizeReport['rows'][number][] = [];
 const firstRound = new Map<string, number>();
 
-async function cpuMsOf(work: () => Promise<unknown>): Promise<number> {
+interface Cost {
+  readonly cpuMs: number;
+  readonly wallMs: number;
+}
+
+async function costOf(work: () => Promise<unknown>): Promise<Cost> {
+  const began = performance.now();
   const before = process.cpuUsage();
   await work();
   // As in a server: the driver frees its memory between turns of the event loop.
   await setImmediate();
   const { user, system } = process.cpuUsage(before);
-  return (user + system) / 1000;
+  return { cpuMs: (user + system) / 1000, wallMs: performance.now() - began };
 }
 
-function add(question: string, times: readonly number[], hasGoal = true): void {
-  const [medianMs, p95Ms, mostMs] = [0.5, 0.95, 1].map((part) => quantile(times, part)) as [number, number, number];
-  rows.push({ question, medianMs, p95Ms, mostMs, firstP95Ms: firstRound.get(question) ?? null, hasGoal });
+function quantileOf(costs: readonly Cost[], time: keyof Cost, part: number): number {
+  return quantile(
+    costs.map((cost) => cost[time]),
+    part,
+  );
+}
+
+function add(question: string, times: readonly Cost[], hasGoal = true): void {
+  const [medianMs, p95Ms, mostMs] = [0.5, 0.95, 1].map((part) => quantileOf(times, 'cpuMs', part)) as [
+    number,
+    number,
+    number,
+  ];
+  rows.push({
+    question,
+    medianMs,
+    p95Ms,
+    mostMs,
+    firstP95Ms: firstRound.get(question) ?? null,
+    mostWallMs: quantileOf(times, 'wallMs', 1),
+    hasGoal,
+  });
 }
 
 const residentMb = (): number => Math.round(process.memoryUsage.rss() / 1e6);
@@ -59,7 +86,7 @@ const systems = readFileSync(bundledSystems(), 'utf8').trimEnd().split('\n');
 const began = performance.now();
 const store = await openStore(join(folder, 'stemma.db'), { create: false });
 const engine = openEngine({ store, snapshotDir: folder, systems: systems.map((line) => JSON.parse(line) as System) });
-const startCpuMs = await cpuMsOf(() => engine.warmUp());
+const { cpuMs: startCpuMs } = await costOf(() => engine.warmUp());
 const start = { wallMs: performance.now() - began, cpuMs: startCpuMs };
 const readyMb = residentMb();
 
@@ -71,9 +98,9 @@ const kinds = [
   .flatMap(({ questions, count }) => Object.entries(questions).map(([question, ask]) => ({ question, ask, count })))
   .filter(({ question }) => question.includes(only));
 
-async function timesOf({ ask, count }: (typeof kinds)[number]): Promise<number[]> {
-  const times: number[] = [];
-  for (let at = 0; at < count; at++) times.push(await cpuMsOf(() => ask(engine, subjects, at)));
+async function timesOf({ ask, count }: (typeof kinds)[number]): Promise<Cost[]> {
+  const times: Cost[] = [];
+  for (let at = 0; at < count; at++) times.push(await costOf(() => ask(engine, subjects, at)));
   return times;
 }
 
@@ -90,13 +117,13 @@ async function forgetTopics(): Promise<void> {
 const warmUps = 4;
 for (const kind of kinds) {
   for (let at = 0; at < warmUps && kind.count > warmUps; at++) await kind.ask(engine, subjects, kind.count - 1 - at);
-  firstRound.set(kind.question, quantile(await timesOf(kind), 0.95));
+  firstRound.set(kind.question, quantileOf(await timesOf(kind), 'cpuMs', 0.95));
 }
 const askedMb = residentMb();
 
 // In later rounds the code is compiled, as in a server that has run for a while.
 const rounds = 3;
-const measured = kinds.map((): number[][] => []);
+const measured = kinds.map((): Cost[][] => []);
 for (let round = 0; round < rounds; round++) {
   for (const [at, kind] of kinds.entries()) {
     await forgetTopics();
@@ -104,23 +131,22 @@ for (let round = 0; round < rounds; round++) {
   }
 }
 kinds.forEach(({ question, count }, at) => {
-  const medianOf = (subject: number) =>
-    quantile(
-      measured[at]!.map((times) => times[subject]!),
-      0.5,
-    );
+  const medianOf = (subject: number): Cost => {
+    const costs = measured[at]!.map((times) => times[subject]!);
+    return { cpuMs: quantileOf(costs, 'cpuMs', 0.5), wallMs: quantileOf(costs, 'wallMs', 0.5) };
+  };
   add(
     question,
     Array.from({ length: count }, (_, subject) => medianOf(subject)),
   );
 });
 if ('after a change'.includes(only)) {
-  await askAfterChanges(engine, subjects, async (question, ask) => add(question, [await cpuMsOf(ask)]));
+  await askAfterChanges(engine, subjects, async (question, ask) => add(question, [await costOf(ask)]));
 }
 const memory = { readyMb, askedMb, changedMb: residentMb() };
 // Last, because a server does this in another process.
 for (const [question, ask] of Object.entries(dividing)) {
-  if (question.includes(only)) add(question, [await cpuMsOf(() => ask(engine, subjects, 0))], false);
+  if (question.includes(only)) add(question, [await costOf(() => ask(engine, subjects, 0))], false);
 }
 const { papers, citations } = await store.size();
 await engine.close();
