@@ -13,7 +13,7 @@ function border(name, from, to, comment, except, fromExcept) {
   };
 }
 
-/** Where the product starts: the command, its worker thread, the script that makes the bundled data, the page and its file for others. */
+/** Where the product starts: the command, its worker process, the script that makes the bundled data, the page and its file for others. */
 const programs =
   '^(cli/(main|stemma|cluster-worker)|data/build/build|docs/site/build|web/main|web/share/file/main)\\.(ts|tsx|mjs)$';
 

@@ -1,6 +1,6 @@
 /**
- * Finds clusters in a worker process, which opens the store for itself and ends with its answer. After a thread, the server would
- * keep much of the memory.
+ * Finds clusters in a worker process, which opens the store for itself and ends with its answer. A process returns all its memory
+ * to the system; a thread does not.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -26,7 +26,6 @@ export function clusterInWorker(config: Config): ClusterWorker {
         serialization: 'advanced',
         stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       });
-      // If it cannot start or take the question, `answerOf` rejects.
       worker.once('spawn', () => worker.send({ config, query }));
       running.add(worker);
       signal.addEventListener('abort', () => worker.kill('SIGKILL'), { once: true });

@@ -26,7 +26,9 @@ export function clusterTurns(
     const divide = async (signal: AbortSignal) => {
       if (elsewhere !== undefined) await saveSnapshot();
       signal.throwIfAborted();
-      const answer = await elsewhere?.(query, signal)?.catch(() => undefined);
+      // Starting a process may throw at once, as when memory is short.
+      const there = async () => elsewhere?.(query, signal);
+      const answer = await there().catch(() => undefined);
       signal.throwIfAborted();
       return answer ?? here();
     };

@@ -1,13 +1,17 @@
 /** A study plan as Markdown with a check box for each paper. */
+
+import { createRequire } from 'node:module';
 import type { List, ListItem, Paragraph, PhrasingContent, Root, RootContent } from 'mdast';
-import remarkGfm from 'remark-gfm';
-import remarkStringify from 'remark-stringify';
-import { unified } from 'unified';
 import { describePaper, type Plan } from '../index.ts';
 
 type PlannedPaper = Plan['stages'][number]['papers'][number];
 
 /** Escapes whatever titles and addresses have that Markdown would read as its own. */
+// The reader of lists requires these packages, which fails while an `import` of them is under way.
+const load = createRequire(import.meta.url);
+const { unified }: typeof import('unified') = load('unified');
+const { default: remarkGfm }: typeof import('remark-gfm') = load('remark-gfm');
+const { default: remarkStringify }: typeof import('remark-stringify') = load('remark-stringify');
 const printer = unified().use(remarkGfm).use(remarkStringify, { bullet: '-', listItemIndent: 'one' });
 
 export function planMarkdown({ goal, hours, stages, weeks, left }: Plan): string {

@@ -38,7 +38,7 @@ export function restsOn(subject: string): string {
   return /^[a-z].*[^sui]s$/.test(subject.split(' ').at(-1)!) ? 'rest on' : 'rests on';
 }
 
-/** " only", unless the other side is a topic: Dynamo uses vector clocks, but cites Lamport alone. */
+/** Returns " only", unless the other side is a topic: a paper may use a topic without citing its papers. */
 export function onlyBeside(other: { readonly kind: string }): string {
   return other.kind === 'topic' ? '' : ' only';
 }

@@ -16,9 +16,8 @@ export function errorHandler(log: Log | undefined, hidePaths: (text: string) => 
     if (error === clientLeft) return;
     const problem = toHttpProblem(error);
     const { status } = problemKinds[problem.code];
-    // A busy graph, as during each start, is no fault. The request has its own line.
-    if (status >= 500 && problem.code !== 'store-busy')
-      log?.error({ id: requestIdOf(response), err: error }, problem.message);
+    const isStarting = problem.code === 'store-busy' && request.path === '/readyz';
+    if (status >= 500 && !isStarting) log?.error({ id: requestIdOf(response), err: error }, problem.message);
     if (response.headersSent) {
       next(error);
       return;

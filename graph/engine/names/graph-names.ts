@@ -21,7 +21,7 @@ const clearlyMore = 3;
 const suggested = 4;
 /** Titles that must have a phrase before it is a topic. */
 const leastTitles = 3;
-/** Of the `searched` papers that have its words. */
+/** A phrase is common if this many of the searched titles have it. */
 const manyTitles = 20;
 
 export class GraphNames implements Names {
@@ -219,9 +219,15 @@ export class GraphNames implements Names {
   /** "Deep learning" is a topic, and the title of some papers. */
   async #besideTopic(text: string, others: readonly Meaning[]): Promise<readonly Meaning[]> {
     const [topic] = others.every(({ subject }) => subject.kind === 'paper') ? await this.#asCommonPhrase(text) : [];
-    if (topic === undefined) return others;
-    const name = others.some(({ weight }) => weight >= topic.weight) ? `${text} (topic)` : text;
-    return sorted([...others.slice(0, mostMeanings - 1), { ...topic, subject: { ...topic.subject, text: name } }]);
+    // A long title that others quote, or a phrase that leads to few papers, means the paper.
+    if (topic === undefined || searchWords(text).length > 3 || topic.subject.papers.length < 5) return others;
+    // Stay near enough to a stub that it is offered too.
+    const weight = Math.min(topic.weight, others[0]!.weight + 1);
+    const name = others[0]!.weight >= weight ? `${text} (topic)` : text;
+    return sorted([
+      ...others.slice(0, mostMeanings - 1),
+      { ...topic, weight, subject: { ...topic.subject, text: name } },
+    ]);
   }
 
   /** Whether any paper has a word that begins so. */

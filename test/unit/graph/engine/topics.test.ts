@@ -104,7 +104,7 @@ it.each([
     const understood = await engine.understand(`${asked} speech recognition`, { thisYear: 2026 });
     if (understood.is !== 'understood') throw new Error(understood.is);
     expect(understood.question.of?.kind).toBe(kind);
-    expect(understood.also).toHaveLength(status === 'full' ? 1 : 0);
+    expect(understood.also).toHaveLength(1);
     for (const question of [understood.question, ...understood.also])
       expect(await engine.understand(sayQuestion(question), { thisYear: 2026 })).toMatchObject({ question });
   },
