@@ -19,6 +19,7 @@ const leftOut = process.env.STEMMA_KILL_ROUNDS === undefined ? longTests : [];
 export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
+    setupFiles: ['test/support/setup.ts'],
     globalSetup: ['test/support/build.ts'],
     exclude: ['test/neo4j/**', 'test/browser/**', ...leftOut, '**/node_modules/**'],
     testTimeout: 60_000,

@@ -35,10 +35,12 @@ const keepAliveTimeout = 75_000;
 export async function startServer(options: {
   readonly app: Express;
   readonly config: Exposure & Pick<Config, 'port'>;
+  /** Replaces `http.createServer`, so that a test binds no interface but loopback. */
+  readonly create?: typeof createServer;
 }): Promise<RunningServer> {
-  const { app, config } = options;
+  const { app, config, create = createServer } = options;
   checkExposure(config);
-  const server = createServer({ maxHeaderSize, keepAliveTimeout }, app).on('clientError', refuseUnreadable);
+  const server = create({ maxHeaderSize, keepAliveTimeout }, app).on('clientError', refuseUnreadable);
   await listenOnFree(server, config.host, config.port);
   const { port } = server.address() as AddressInfo;
   let closing: Promise<void> | undefined;

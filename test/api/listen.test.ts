@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:net';
 import express from 'express';
@@ -6,8 +7,24 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { readConfig } from '../../server/config.ts';
 import { defaultPort, type RunningServer, startServer } from '../../server/listen.ts';
 
+/** The hosts that servers asked to bind. */
+const bound: string[] = [];
+
+/** A server on a pretended machine whose only interface is loopback. */
+function create(options, app) {
+  const server = createHttpServer(options, app);
+  const listen = server.listen.bind(server);
+  server.listen = (where, listening) => {
+    bound.push(where.host);
+    if (['127.0.0.1', '0.0.0.0'].includes(where.host)) return listen({ ...where, host: '127.0.0.1' }, listening);
+    server.emit('error', Object.assign(new Error('address not available'), { code: 'EADDRNOTAVAIL' }));
+    return server;
+  };
+  return server;
+}
+
 function started(env: Record<string, string>, app = express()): Promise<RunningServer> {
-  const running = startServer({ app, config: readConfig(env) });
+  const running = startServer({ app, config: readConfig(env), create });
   onTestFinished(async () => {
     await running.then(
       (server) => server.close(),
@@ -70,6 +87,7 @@ describe('listening', () => {
     'on every address works with %o',
     async (env) => {
       const server = await started({ STEMMA_HOST: '0.0.0.0', STEMMA_PORT: '0', ...env });
+      expect(bound.at(-1)).toBe('0.0.0.0');
       expect(server.url).toBe(`http://localhost:${server.port}/`);
     },
   );

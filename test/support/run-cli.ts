@@ -3,6 +3,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const main = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
+/** Inherited by the processes that a command starts. */
+export const NODE_OPTIONS = `--import=${new URL('./loopback-only.mjs', import.meta.url)}`;
 
 export interface CliResult {
   readonly code: number | null;
@@ -22,7 +24,7 @@ export function startCli(args: readonly string[], { home, env = {}, cwd }: CliOp
   const { PATH = '', HOME = '' } = process.env;
   return spawn(process.execPath, [main, ...args], {
     cwd: cwd ?? home,
-    env: { PATH, HOME, STEMMA_HOME: home, STEMMA_OFFLINE: '1', ...env },
+    env: { PATH, HOME, NODE_OPTIONS, STEMMA_HOME: home, STEMMA_OFFLINE: '1', ...env },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
 }

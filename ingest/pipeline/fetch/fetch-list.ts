@@ -6,7 +6,15 @@ import { isIP } from 'node:net';
 import type { Response } from 'undici';
 import { isStemmaError, StemmaError } from '../../../graph/model/errors.ts';
 import { longestBibliography } from '../../read/decode-text.ts';
-import { BadRedirect, follow, openWays, readBody, rootCause, type Ways } from '../../sources/http/wire.ts';
+import {
+  BadRedirect,
+  follow,
+  type Network,
+  openWays,
+  readBody,
+  rootCause,
+  type Ways,
+} from '../../sources/http/wire.ts';
 import { checkedLookup, checkHost, type Permits, refused } from './checked-hosts.ts';
 import { isPublicAddress } from './public-address.ts';
 import { type RawAddresses, rawAddresses } from './raw-address.ts';
@@ -22,6 +30,7 @@ export interface FetchOptions {
   readonly largest?: number;
   /** Where a page's list lies; GitHub's and GitLab's pages become raw unless given. */
   readonly rawAddresses?: (url: string) => RawAddresses;
+  readonly network?: Network;
   readonly userAgent?: string;
   readonly signal?: AbortSignal;
 }
@@ -59,7 +68,7 @@ export async function fetchList(address: string, options: FetchOptions = {}): Pr
   const limits: Limits = { ...options, timeoutMs, largest, permits, deadline };
   checkAddress(address, limits);
   const { urls, name } = (options.rawAddresses ?? rawAddresses)(address);
-  const ways = openWays(checkedLookup(permits));
+  const ways = openWays(checkedLookup(permits, options.network), options.network);
   try {
     for (const [at, url] of urls.entries()) {
       const found = await fetchOne(url, limits, ways, at < urls.length - 1);
@@ -82,7 +91,7 @@ async function fetchOne(
   mayBeMissing: boolean,
 ): Promise<Omit<FetchedList, 'name'> | null> {
   const headers = { accept: 'text/markdown, text/plain;q=0.9, */*;q=0.5', 'user-agent': limits.userAgent ?? 'Stemma' };
-  const check = (next: URL) => checkHost(checkAddress(next.href, limits), limits.permits);
+  const check = (next: URL) => checkHost(checkAddress(next.href, limits), limits.permits, limits.network);
   const { response, url } = await follow(address, { headers, signal: limits.deadline }, { ways, mostRedirects, check });
   if (response.status === 404 && mayBeMissing) {
     await response.body?.cancel();

@@ -5,7 +5,7 @@
 import type { Response } from 'undici';
 import type { Headers } from './answer-headers.ts';
 import { SourceFailure } from './failure.ts';
-import { BadRedirect, follow, openWays, readBody, rootCause, type Ways } from './wire.ts';
+import { BadRedirect, follow, type Network, openWays, readBody, rootCause, type Ways } from './wire.ts';
 
 export interface WireRequest {
   /** For failures. */
@@ -33,8 +33,8 @@ export interface Transport {
 /** An answer may have this many bytes; the greatest lists of the APIs have ten million. */
 const largestAnswer = 64_000_000;
 
-export function networkTransport(): Transport {
-  const ways = openWays();
+export function networkTransport(network?: Network): Transport {
+  const ways = openWays(undefined, network);
   return { send: (request) => send(request, ways), close: () => ways.close() };
 }
 

@@ -1,9 +1,16 @@
 /** What every request over the network shares: proxy, redirects that are checked, a limit of size, why it failed. */
+import type { LookupAddress } from 'node:dns';
 import type { LookupFunction } from 'node:net';
-import type { Dispatcher, RequestInit, Response } from 'undici';
+import type { buildConnector, Dispatcher, RequestInit, Response } from 'undici';
 
 /** Loaded with the first request: most commands ask nobody, and it is a third of what they would load. */
 const undici = () => import('undici');
+
+/** Replaces the system's resolver and sockets, so that a test of a guard cannot leave the machine. */
+export interface Network {
+  readonly resolve?: (host: string) => Promise<LookupAddress[]>;
+  readonly connect?: buildConnector.connector;
+}
 
 /** How addresses are reached: directly, or through the proxy of the environment. */
 export interface Ways {
@@ -12,13 +19,13 @@ export interface Ways {
 }
 
 /** @param lookup looks names up for direct connections; the system's unless given */
-export function openWays(lookup?: LookupFunction): Ways {
+export function openWays(lookup?: LookupFunction, network: Network = {}): Ways {
   const connect = { timeout: 10_000 };
   const open = async () => {
     const { Agent, EnvHttpProxyAgent } = await undici();
-    const direct = new Agent({ connect: lookup === undefined ? connect : { ...connect, lookup } });
+    const direct = new Agent({ connect: network.connect ?? (lookup === undefined ? connect : { ...connect, lookup }) });
     const hasProxy = ['http_proxy', 'https_proxy'].some((name) => process.env[name] || process.env[name.toUpperCase()]);
-    return { direct, proxied: hasProxy ? new EnvHttpProxyAgent({ connect }) : direct };
+    return { direct, proxied: hasProxy ? new EnvHttpProxyAgent({ connect: network.connect ?? connect }) : direct };
   };
   let opened: ReturnType<typeof open> | undefined;
   return {

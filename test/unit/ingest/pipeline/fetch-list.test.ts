@@ -6,6 +6,7 @@ import { type FetchOptions, fetchList } from '../../../../ingest/pipeline/fetch/
 import { isPublicAddress } from '../../../../ingest/pipeline/fetch/public-address.ts';
 import { rawAddresses } from '../../../../ingest/pipeline/fetch/raw-address.ts';
 import { fetchedList } from '../../../../ingest/pipeline/list-input.ts';
+import { mockNetwork } from '../../../support/mock-network.ts';
 
 const list = '# Consensus\n\n- [The Part-Time Parliament](http://example.org/paxos.pdf)\n';
 const pages: Record<string, RequestListener> = {
@@ -32,7 +33,7 @@ const pages: Record<string, RequestListener> = {
 let server: Server;
 let base: string;
 /** This server, and nothing else of this network. */
-const here: FetchOptions = { permits: (address) => address === '127.0.0.1', plainHttp: true };
+const here: FetchOptions = { permits: (address) => address === '127.0.0.1', plainHttp: true, network: mockNetwork() };
 
 beforeAll(async () => {
   server = createServer((request, response) => {
@@ -94,13 +95,16 @@ describe('what is not fetched', () => {
     ['this machine in IPv6', 'https://[::1]/'],
     ['this machine as IPv6 of IPv4', 'https://[::ffff:127.0.0.1]/'],
     ['this machine by name', 'https://localhost/'],
+    ['a private network by name', 'https://intranet.invalid/'],
     ['a private network', 'https://192.168.1.1/'],
     ['the host’s metadata', 'https://169.254.169.254/latest/meta-data'],
     ['an unencrypted address', 'http://example.org/list.md'],
     ['a file', 'file:///etc/passwd'],
     ['an address with a password', 'https://me:secret@example.org/list.md'],
   ])('%s is refused before anything is sent', async (_name, address) => {
-    const refusal = await fetchList(address).catch((error: unknown) => error);
+    const network = mockNetwork({ 'intranet.invalid': '10.0.0.1' });
+    const refusal = await fetchList(address, { network }).catch((error: unknown) => error);
+    expect(network.attempts).toEqual([]);
     expect(refusal).toMatchObject({ code: 'forbidden', message: expect.stringContaining('is not fetched') });
     expect(String(refusal)).not.toContain('secret');
   });
@@ -117,7 +121,11 @@ describe('what is not fetched', () => {
 
   it('a name that leads inside is refused even when its first look-up did not say so', async () => {
     let asked = 0;
-    const turning: FetchOptions = { permits: () => asked++ === 0, plainHttp: true };
+    const turning: FetchOptions = {
+      permits: () => asked++ === 0,
+      plainHttp: true,
+      network: { resolve: mockNetwork().resolve },
+    };
     await expect(fetchList(`${base.replace('127.0.0.1', 'localhost')}/list.md`, turning)).rejects.toMatchObject({
       code: 'forbidden',
     });

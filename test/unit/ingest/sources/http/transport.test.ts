@@ -9,13 +9,15 @@ import { unlimited } from '../../../../../ingest/sources/http/spending.ts';
 import { networkTransport } from '../../../../../ingest/sources/http/transport.ts';
 import { generatedCorpus } from '../../../../standin/corpus/generated.ts';
 import { type Standin, startStandin } from '../../../../standin/start-standin.ts';
+import { mockNetwork } from '../../../../support/mock-network.ts';
 import { HurriedClock } from './hurried-clock.ts';
 import { type NastyServer, nastyServer, reply } from './nasty-server.ts';
 
 const secret = 'k3y-that-nobody-may-see';
 
-function clientOf(baseUrl: string, clock = new HurriedClock()) {
-  const transport = networkTransport();
+function clientOf(baseUrl: string, network = mockNetwork()) {
+  const clock = new HurriedClock();
+  const transport = networkTransport(network);
   const client = new ApiClient(
     {
       name: 'example',
@@ -48,7 +50,7 @@ describe('a host whose certificate nobody trusts', () => {
   afterAll(() => standin.close());
 
   it('is told no question and no key, is not tried again, and is left alone', async () => {
-    const { client, close } = clientOf(standin.secureUrls!.openalex);
+    const { client, close } = clientOf(standin.secureUrls!.openalex, {});
     const failure = await failureOf(client.ask({ kind: 'single', path: '/works/W1', expects: 'json' }));
     expect(failure).toMatchObject({ reason: 'certificate', wasAsked: true });
     expect(failure.message).toMatch(/certificate of 127\.0\.0\.1:\d+ is not valid \([A-Z_]*SELF_SIGNED[A-Z_]*\)/);
