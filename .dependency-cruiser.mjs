@@ -17,7 +17,7 @@ function border(name, from, to, comment, except, fromExcept) {
 const programs =
   '^(cli/(main|stemma|cluster-worker)|data/build/build|docs/site/build|web/main|web/share/file/main)\\.(ts|tsx|mjs)$';
 
-const own = '^(graph|ingest|server|cli|web|data|docs|test)/';
+const own = '^(graph|ingest|app|server|cli|web|data|docs|test)/';
 
 export default {
   forbidden: [
@@ -30,10 +30,10 @@ export default {
     ),
     border(
       'lineage-is-pure',
-      '^graph/lineage/',
+      '^graph/(lineage|layout)/',
       '.',
       'Algorithms run anywhere: no Node, no npm, no store.',
-      '^graph/(lineage|model)/',
+      '^graph/(lineage|layout|model)/',
     ),
     border(
       'answers-are-descriptions',
@@ -54,7 +54,7 @@ export default {
       '^graph/store/',
       own,
       'Stores keep rows; what they mean is decided above.',
-      '^graph/(store|sqlite|model)/',
+      '^graph/(store|sqlite|names|model)/',
     ),
     border(
       'sqlite-knows-the-model-only',
@@ -106,6 +106,20 @@ export default {
     ),
     border('ingest-knows-the-graph-only', '^ingest/', own, 'Ingest runs without a server.', '^(ingest|graph)/'),
     border(
+      'names-are-pure',
+      '^graph/names/',
+      own,
+      'Both stores and the exports share one notion of a name.',
+      '^graph/(names|model)/',
+    ),
+    border(
+      'app-uses-entry-points',
+      '^app/',
+      '^(ingest|server|cli|web|data)/',
+      'The server and the command line are built on the application, which assembles the rest.',
+      '^(ingest/(index|sources/source-names)|data/index)\\.ts$',
+    ),
+    border(
       'server-uses-ingest-by-its-door',
       '^server/',
       '^(ingest|cli|web|data|test)/',
@@ -135,13 +149,13 @@ export default {
     ),
     border(
       'nothing-needs-documentation',
-      '^(graph|ingest|server|cli|web|data)/',
+      '^(graph|ingest|app|server|cli|web|data)/',
       '^docs/',
       'The documentation describes the product; the product runs without it.',
     ),
     border(
       'nothing-needs-tests',
-      '^(graph|ingest|server|cli|web|data|docs)/',
+      '^(graph|ingest|app|server|cli|web|data|docs)/',
       '^test/',
       'Tests look at the product, not the other way round.',
     ),
@@ -163,19 +177,19 @@ export default {
     ),
     border(
       'express-stays-in-server',
-      '^(graph|ingest|cli|web|data)/',
+      '^(graph|ingest|app|cli|web|data)/',
       '^node_modules/(express|helmet)',
       'HTTP has one home.',
     ),
     border(
       'citation-js-stays-in-export',
-      '^(server|cli|web|data)/|^graph/(?!export/)',
+      '^(app|server|cli|web|data)/|^graph/(?!export/)',
       '^node_modules/@citation-js/',
       'Reference formats have one home.',
     ),
     border(
       'cytoscape-stays-in-map',
-      '^(graph|ingest|server|cli|data)/|^web/(?!map/)',
+      '^(graph|ingest|app|server|cli|data)/|^web/(?!map/)',
       '^node_modules/cytoscape',
       'What draws can be replaced without a word to the rest of the page.',
     ),
@@ -184,7 +198,7 @@ export default {
       '^web/layouts/',
       '.',
       'Positions in, positions out: no view, no state, no package.',
-      '^web/layouts/|^graph/lineage/stemma-rows\\.ts$|^graph/model/',
+      '^web/layouts/|^graph/layout/stemma-rows\\.ts$|^graph/model/',
     ),
     border(
       'state-knows-no-view',
@@ -210,7 +224,7 @@ export default {
     border(
       'page-is-apart',
       '^web/',
-      '^(ingest|cli|data|test)/',
+      '^(ingest|app|cli|data|test)/',
       'The page knows the answers, not how they came about.',
     ),
     {
@@ -221,7 +235,7 @@ export default {
       from: { path: '^web/' },
       to: {
         path: '^(graph|server)/',
-        pathNot: '^graph/lineage/stemma-rows\\.ts$|^graph/model/|^graph/export/html-file\\.ts$',
+        pathNot: '^graph/layout/stemma-rows\\.ts$|^graph/model/|^graph/export/html-file\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },
@@ -230,7 +244,7 @@ export default {
       severity: 'error',
       comment: 'No program uses this file, at most a test: delete it.',
       from: { path: programs },
-      to: { path: '^(graph|ingest|server|cli|data|docs|web)/', pathNot: programs, reachable: false },
+      to: { path: '^(graph|ingest|app|server|cli|data|docs|web)/', pathNot: programs, reachable: false },
     },
     {
       name: 'no-circular',
@@ -250,7 +264,7 @@ export default {
       name: 'no-dev-dependencies-in-what-ships',
       severity: 'error',
       comment: 'What ships runs without the tools of development.',
-      from: { path: '^(graph|ingest|server|cli|data)/' },
+      from: { path: '^(graph|ingest|app|server|cli|data)/' },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: ['npm', 'type-only'] },
     },
   ],

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const project = fileURLToPath(new URL('..', import.meta.url));
-const folders = ['graph', 'ingest', 'server', 'cli', 'data', 'docs', 'web'];
+const folders = ['graph', 'ingest', 'app', 'server', 'cli', 'data', 'docs', 'web'];
 const compiled = /\.(ts|tsx|css|html|md)$/;
 
 /** Whether `root` is a checkout with a source file newer than the last build. An installed package has no sources. */

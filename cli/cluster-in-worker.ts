@@ -4,8 +4,8 @@
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
+import type { Config } from '../app/config.ts';
 import type { ClustersAnswer, ClustersQuery } from '../graph/index.ts';
-import type { Config } from '../server/config.ts';
 
 export interface ClusterWorker {
   /** Null after `close`. Rejects when the process fails, or `signal` ended it. */

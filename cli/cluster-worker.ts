@@ -1,8 +1,8 @@
 /** The process of `cluster-in-worker.ts`. */
 import { once } from 'node:events';
+import type { Config } from '../app/config.ts';
+import { openConfiguredEngine, openConfiguredStore } from '../app/session.ts';
 import type { ClustersQuery } from '../graph/index.ts';
-import type { Config } from '../server/config.ts';
-import { openConfiguredEngine, openConfiguredStore } from './session.ts';
 
 // These reach the server too, which lets open answers finish and then ends this process.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});

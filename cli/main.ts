@@ -1,13 +1,13 @@
 #!/usr/bin/env node
 /** The entry of the `stemma` command: checks the Node version, runs the program, turns failures into one clear message. */
 import type { Command } from 'commander';
-import { exitCodeOf, exitCodes } from './exit-codes.ts';
-import { packageVersion } from './package-version.ts';
-import { printable } from './printable.ts';
+import { packageVersion } from '../app/package-version.ts';
+import { printable } from '../app/printable.ts';
+import { exitCodeOf, exitCodes } from './run/exit-codes.ts';
 
 async function main(): Promise<void> {
   checkNode();
-  const { createProgram } = await import('./program.ts');
+  const { createProgram } = await import('./program/program.ts');
   const program = createProgram(packageVersion());
   throwInsteadOfExit(program);
   await program.parseAsync();

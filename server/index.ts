@@ -1,12 +1,13 @@
 /** The front door of the server for the command line. */
-export { type AppDependencies, createApp } from './app.ts';
+
 export {
   type Config,
   type Environment,
   isLoopback,
   loadEnvironmentFile,
   readConfig,
-} from './config.ts';
+} from '../app/config.ts';
+export { type AppDependencies, createApp } from './app.ts';
 export { checkExposure } from './http/safety.ts';
 export { type IngestTask, Jobs, type JobView, type RunTask } from './jobs/jobs.ts';
 export { resumeJobs } from './jobs/resume.ts';

@@ -2,8 +2,8 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Express } from 'express';
+import type { Config } from '../app/config.ts';
 import { StemmaError } from '../graph/index.ts';
-import type { Config } from './config.ts';
 import { checkExposure, type Exposure } from './http/safety.ts';
 import { refuseUnreadable } from './http/unreadable.ts';
 

@@ -1,6 +1,6 @@
 /** The OpenAPI description of the routes, made from the schemas that check requests and answers. */
 import { z } from 'zod';
-import type { Config } from './config.ts';
+import type { Config } from '../app/config.ts';
 import { problemKinds } from './http/problem.ts';
 import type { AnyRoute, ApiDescription } from './http/route.ts';
 import { type Exposure, isForWatchers, isReadingClosed } from './http/safety.ts';

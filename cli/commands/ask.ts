@@ -1,9 +1,10 @@
 /** `stemma ask`: answers a question in words, and says how it was understood. */
+
+import { printable } from '../../app/printable.ts';
 import { type Asked, answerOf, ask, listed } from '../../graph/index.ts';
-import { answerInWords, answerNotes } from '../answer-text.ts';
-import { type AskingOptions, withEngine } from '../asking.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { printable } from '../printable.ts';
+import { type AskingOptions, withEngine } from '../run/asking.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { answerInWords, answerNotes } from '../text/answer-text.ts';
 
 export async function askCommand(words: readonly string[], options: AskingOptions): Promise<void> {
   const asked = await withEngine(options, (engine) =>

@@ -1,8 +1,9 @@
 /** `stemma backup` and `stemma restore`: the whole library in a file, and back. */
+
+import { printable } from '../../app/printable.ts';
+import { configure } from '../../app/session.ts';
 import { backUpLibrary, type LibraryCounts, restoreLibrary } from '../../ingest/index.ts';
-import { printable } from '../printable.ts';
-import { counted } from '../report.ts';
-import { configure } from '../session.ts';
+import { counted } from '../text/report.ts';
 
 export function backupCommand(file: string): void {
   const saved = backUpLibrary(configure().library, file);

@@ -1,6 +1,10 @@
 /** `stemma check`: what is wrong with a reading list, for people, for CI, and as a patch. */
 import { readFile } from 'node:fs/promises';
 import { basename, relative, resolve } from 'node:path';
+import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
+import { packageVersion } from '../../app/package-version.ts';
+import { printable } from '../../app/printable.ts';
+import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { StemmaError } from '../../graph/index.ts';
 import {
@@ -17,17 +21,13 @@ import {
   type Stores,
   splitAccepted,
 } from '../../ingest/index.ts';
-import { checkAsMarkdown } from '../check-markdown.ts';
-import { checkAsSarif } from '../check-sarif.ts';
-import { checkInWords, uncheckedInWords } from '../check-text.ts';
-import type { CheckedFile } from '../checked-file.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { listsPlan, runPlan } from '../ingesting.ts';
-import { describeOnline, type Online, type OnlineOptions, openOnline } from '../online.ts';
-import { packageVersion } from '../package-version.ts';
-import { printable } from '../printable.ts';
-import { counted } from '../report.ts';
-import { closeStores, configure, type Overrides, openStores } from '../session.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { listsPlan, runPlan } from '../run/ingesting.ts';
+import { checkAsMarkdown } from '../text/check-markdown.ts';
+import { checkAsSarif } from '../text/check-sarif.ts';
+import { checkInWords, uncheckedInWords } from '../text/check-text.ts';
+import type { CheckedFile } from '../text/checked-file.ts';
+import { counted } from '../text/report.ts';
 
 export interface CheckCommandOptions extends Overrides, Pick<OnlineOptions, 'offline' | 'refresh' | 'sources'> {
   readonly only?: readonly string[];

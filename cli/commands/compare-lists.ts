@@ -1,10 +1,10 @@
 /** `stemma lists compare`: two reading lists beside each other; a file need not be in the library. */
 import { access } from 'node:fs/promises';
+import { configure, libraryIfThere } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { type ComparedLists, describePaper, type Engine, type GivenList, type Paper } from '../../graph/index.ts';
 import { type FoundPaper, openLocalFile, readListFile, resolveLines } from '../../ingest/index.ts';
-import { type AskingOptions, printAnswer } from '../asking.ts';
-import { configure, libraryIfThere } from '../session.ts';
+import { type AskingOptions, printAnswer } from '../run/asking.ts';
 
 const mostShown = 30;
 

@@ -1,6 +1,6 @@
 /** `stemma compare`: two papers, topics or systems beside each other. */
 import { type Comparison, describePaper, onlyBeside, restsOn } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
+import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
 
 export async function compareCommand(names: readonly [string, string], options: AskingOptions): Promise<void> {
   await printAnswer(

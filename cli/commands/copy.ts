@@ -1,11 +1,12 @@
 /** `stemma copy`: fills a Neo4j graph from the library, over the network or by files for Neo4j's own importer. */
+
+import type { Config } from '../../app/config.ts';
+import { printable } from '../../app/printable.ts';
+import { closeStores, configure, openConfiguredStore, readBundledSystems } from '../../app/session.ts';
 import { openStore, StemmaError, writeImportFiles } from '../../graph/index.ts';
 import { followIfThere, openLibrary, type Stores } from '../../ingest/index.ts';
-import type { Config } from '../../server/config.ts';
-import { printable } from '../printable.ts';
-import { showProgress } from '../progress.ts';
-import { counted } from '../report.ts';
-import { closeStores, configure, openConfiguredStore, readBundledSystems } from '../session.ts';
+import { showProgress } from '../text/progress.ts';
+import { counted } from '../text/report.ts';
 
 /** A graph of an earlier Stemma that lies at the address is replaced. */
 export async function copyCommand(

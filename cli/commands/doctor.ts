@@ -1,9 +1,9 @@
 /** `stemma doctor`: says what is wrong with what Stemma keeps, and mends what it can. */
 import { existsSync } from 'node:fs';
+import { printable } from '../../app/printable.ts';
+import { closeStores, configure, type Overrides, openConfiguredStore, openStores } from '../../app/session.ts';
 import { examine, type Finding } from '../../ingest/index.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { printable } from '../printable.ts';
-import { closeStores, configure, type Overrides, openConfiguredStore, openStores } from '../session.ts';
+import { exitCodes } from '../run/exit-codes.ts';
 
 export interface DoctorOptions extends Overrides {
   readonly mend?: boolean;

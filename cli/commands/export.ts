@@ -1,9 +1,10 @@
 /** `stemma export`: papers for reference managers, spreadsheets and graph tools, on standard output or into a file. */
+
+import type { Overrides } from '../../app/session.ts';
 import type { Selection } from '../../graph/export/export-selection.ts';
 import { isStemmaError, StemmaError } from '../../graph/index.ts';
 import { writeWhole } from '../../ingest/index.ts';
-import { withEngine } from '../asking.ts';
-import type { Overrides } from '../session.ts';
+import { withEngine } from '../run/asking.ts';
 
 export interface ExportCommandOptions extends Overrides {
   readonly ids?: readonly string[];
@@ -17,7 +18,7 @@ export interface ExportCommandOptions extends Overrides {
 export async function exportCommand(options: ExportCommandOptions): Promise<void> {
   const { exportSelection } = await import('../../graph/export/export-selection.ts');
   const { parseExportFormat } = await import('../../graph/export/export-formats.ts');
-  const { exportPage } = await import('../export-page.ts');
+  const { exportPage } = await import('../run/export-page.ts');
   const format = options.format === 'html' ? null : wordOf(() => parseExportFormat(options.format));
   const selection = selectionOf(options);
   const text = await withEngine(options, (engine) =>

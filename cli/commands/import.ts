@@ -1,5 +1,6 @@
 /** `stemma import`: a ready citation graph, or a slice of the OpenAlex snapshot, into the store. */
 import { basename, extname } from 'node:path';
+import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { fold, StemmaError } from '../../graph/index.ts';
 import {
   type ImportProgress,
@@ -8,8 +9,7 @@ import {
   importSnapshot,
   type Stores,
 } from '../../ingest/index.ts';
-import { counted } from '../report.ts';
-import { closeStores, configure, type Overrides, openStores } from '../session.ts';
+import { counted } from '../text/report.ts';
 
 export interface ImportCommandOptions extends Overrides {
   readonly name?: string;

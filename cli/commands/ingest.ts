@@ -1,12 +1,13 @@
 /** `stemma ingest`: reading lists into the graph. */
+
+import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
+import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { StemmaError } from '../../graph/index.ts';
 import { planRequest } from '../../ingest/index.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { bundledPlan, type IngestPlan, listsPlan, runPlan } from '../ingesting.ts';
-import { describeOnline, type Online, type OnlineOptions, openOnline } from '../online.ts';
-import { describePlan } from '../plan-text.ts';
-import { describeReport } from '../report.ts';
-import { closeStores, configure, type Overrides, openStores } from '../session.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { bundledPlan, type IngestPlan, listsPlan, runPlan } from '../run/ingesting.ts';
+import { describePlan } from '../text/plan-text.ts';
+import { describeReport } from '../text/report.ts';
 
 export interface IngestCommandOptions extends Overrides, OnlineOptions {
   readonly bundled?: boolean;

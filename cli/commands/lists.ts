@@ -1,9 +1,10 @@
 /** `stemma lists`: shows, renames and removes the reading lists of the graph. */
+
+import { printable } from '../../app/printable.ts';
+import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type ListSummary, StemmaError, summarizeList } from '../../graph/index.ts';
 import { followIfThere, ingest, type Library, type Stores } from '../../ingest/index.ts';
-import { printable } from '../printable.ts';
-import { counted } from '../report.ts';
-import { closeStores, configure, type Overrides, openStores } from '../session.ts';
+import { counted } from '../text/report.ts';
 
 export interface ListsCommandOptions extends Overrides {
   readonly json?: boolean;

@@ -1,6 +1,6 @@
 /** `stemma path`: how one paper led to another, each step with what it took from the one before. */
 import { describePaper, labelOf, type PathsAnswer, StemmaError } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
+import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
 
 export async function pathCommand(
   names: readonly [string, string],

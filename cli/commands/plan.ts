@@ -1,10 +1,10 @@
 /** `stemma plan`: what to read to understand a paper or topic, in stages and weeks, and why. */
 import { readFile } from 'node:fs/promises';
+import { printable } from '../../app/printable.ts';
 import { describePaper, type Engine, type Plan, StemmaError } from '../../graph/index.ts';
 import { writeWhole } from '../../ingest/index.ts';
-import { type AskingOptions, subjectNamed, withEngine } from '../asking.ts';
-import { printable } from '../printable.ts';
-import { writeNotes } from '../write-notes.ts';
+import { type AskingOptions, subjectNamed, withEngine } from '../run/asking.ts';
+import { writeNotes } from '../run/write-notes.ts';
 
 export interface PlanCommandOptions extends AskingOptions {
   readonly weeks?: string;

@@ -1,7 +1,7 @@
 /** `stemma prerequisites`: what to read before a paper or topic, and why. */
 import { describePaper, type PrerequisitesAnswer, StemmaError } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
-import { describeReasons } from '../reasons.ts';
+import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
+import { describeReasons } from '../text/reasons.ts';
 
 export interface PrerequisitesCommandOptions extends AskingOptions {
   readonly limit: string;

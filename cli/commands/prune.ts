@@ -1,8 +1,8 @@
 /** `stemma prune`: shows the papers that no list or collection leads to, then removes them. */
 import { createInterface } from 'node:readline/promises';
+import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type PruneReport, prune } from '../../ingest/index.ts';
-import { counted } from '../report.ts';
-import { closeStores, configure, type Overrides, openStores } from '../session.ts';
+import { counted } from '../text/report.ts';
 
 export interface PruneCommandOptions extends Overrides {
   readonly yes?: boolean;

@@ -1,13 +1,14 @@
 /** `stemma resolve`: one line in, one line out, with the paper that it means and the evidence. Nothing is stored. */
+
+import { describeOnline, type OnlineOptions, openOnline } from '../../app/online.ts';
+import { printable } from '../../app/printable.ts';
+import { configure, libraryIfThere, type Overrides } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { openBibliography, openLocalFile, type ResolvedLine, readListFile, resolveLines } from '../../ingest/index.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { sourceName, standardInputList } from '../ingesting.ts';
-import { describeOnline, type OnlineOptions, openOnline } from '../online.ts';
-import { printable } from '../printable.ts';
-import { showProgress } from '../progress.ts';
-import { describeRule } from '../report.ts';
-import { configure, libraryIfThere, type Overrides } from '../session.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { sourceName, standardInputList } from '../run/ingesting.ts';
+import { showProgress } from '../text/progress.ts';
+import { describeRule } from '../text/report.ts';
 
 export interface ResolveCommandOptions extends Overrides, Pick<OnlineOptions, 'offline' | 'refresh' | 'sources'> {
   readonly bibliography?: readonly string[];

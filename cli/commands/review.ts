@@ -1,4 +1,8 @@
 /** `stemma review`: settling the entries of a list that are ambiguous, unresolved or wrong. */
+
+import { type OnlineOptions, openOnline } from '../../app/online.ts';
+import { printable } from '../../app/printable.ts';
+import { closeStores, configure, type Overrides, openStores, warn } from '../../app/session.ts';
 import { parseIdentifier, type ReadingList, shorten } from '../../graph/index.ts';
 import {
   type DecisionsAt,
@@ -9,17 +13,14 @@ import {
   type Stores,
   searchCandidates,
 } from '../../ingest/index.ts';
-import { exitCodes } from '../exit-codes.ts';
-import { type OnlineOptions, openOnline } from '../online.ts';
-import { printable } from '../printable.ts';
-import { counted } from '../report.ts';
 import { type Applied, type ApplyOptions, applyDecisions } from '../review/apply-decisions.ts';
 import { DecisionsKeeper } from '../review/decisions-keeper.ts';
 import { findList, wasEdited } from '../review/find-list.ts';
 import { keyInput, lineInput } from '../review/input.ts';
 import { openLink } from '../review/open-link.ts';
 import { type ReviewOutcome, review } from '../review/session.ts';
-import { closeStores, configure, type Overrides, openStores, warn } from '../session.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { counted } from '../text/report.ts';
 
 export interface ReviewCommandOptions extends Overrides, Pick<OnlineOptions, 'offline'> {
   readonly all?: boolean;

@@ -1,11 +1,18 @@
 /** `stemma serve`: serves an existing graph. */
+
+import type { Config } from '../../app/config.ts';
+import { keepFollowing } from '../../app/keep-following.ts';
+import {
+  configure,
+  type Overrides,
+  openConfiguredEngine,
+  openForQuestions,
+  readBundledSystems,
+} from '../../app/session.ts';
+import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
 import type { Engine } from '../../graph/index.ts';
-import type { Config } from '../../server/config.ts';
 import { clusterInWorker } from '../cluster-in-worker.ts';
-import { runInProcess } from '../job-process.ts';
-import { keepFollowing } from '../keep-following.ts';
-import { configure, type Overrides, openConfiguredEngine, openForQuestions, readBundledSystems } from '../session.ts';
-import { waitForNeo4j } from '../wait-for-neo4j.ts';
+import { runInProcess } from '../run/job-process.ts';
 
 /** The page's first question for clusters. */
 const pageClusters = { stubs: true } as const;

@@ -1,7 +1,7 @@
 /** `stemma similar`: papers that are cited with a paper, or with those of a topic, and cite the same. */
 import { type SimilarAnswer, StemmaError } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
-import { counted, inColumns, usualPapers } from '../paper-lines.ts';
+import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
+import { counted, inColumns, usualPapers } from '../text/paper-lines.ts';
 
 export async function similarCommand(name: string, options: AskingOptions & { readonly limit: string }): Promise<void> {
   const limit = Number(options.limit);

@@ -1,5 +1,5 @@
 /** `stemma stats`: how much the graph holds, and from whom. */
-import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../session.ts';
+import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../../app/session.ts';
 
 export async function statsCommand(options: Overrides & { readonly json?: boolean }): Promise<void> {
   const config = configure(options);

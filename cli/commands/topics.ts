@@ -1,7 +1,7 @@
 /** `stemma topics`: which subjects the graph, or one subject, falls into, in two levels with their key papers. */
 import { type Cluster, type ClustersAnswer, labelsOf, type Paper } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../asking.ts';
-import { counted } from '../report.ts';
+import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
+import { counted } from '../text/report.ts';
 
 export async function topicsCommand(name: string | undefined, options: AskingOptions): Promise<void> {
   await printAnswer(

@@ -1,8 +1,9 @@
 /** `stemma tree`: what builds on a paper, or what it builds on, as a family tree in text. */
+
+import { printable } from '../../app/printable.ts';
+import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../../app/session.ts';
 import { describePaper, namedPaper, StemmaError } from '../../graph/index.ts';
-import { printable } from '../printable.ts';
-import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../session.ts';
-import { drawTree } from '../tree-text.ts';
+import { drawTree } from '../text/tree-text.ts';
 
 export interface TreeCommandOptions extends Overrides {
   readonly down?: boolean;

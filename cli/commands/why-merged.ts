@@ -1,9 +1,10 @@
 /** `stemma why-merged`: why records, reference strings and list lines under an id are one work. */
+
+import { printable } from '../../app/printable.ts';
+import { configure, type Overrides, openConfiguredEngine, openStores } from '../../app/session.ts';
 import { namedPaper } from '../../graph/index.ts';
 import { whyMerged } from '../../ingest/index.ts';
-import { printable } from '../printable.ts';
-import { configure, type Overrides, openConfiguredEngine, openStores } from '../session.ts';
-import { describeWhyMerged } from '../why-merged-text.ts';
+import { describeWhyMerged } from '../text/why-merged-text.ts';
 
 export async function whyMergedCommand(name: string, options: Overrides & { readonly json?: boolean }): Promise<void> {
   const config = configure(options);

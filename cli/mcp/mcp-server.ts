@@ -16,9 +16,9 @@ import {
   parseIdentifier,
   searchWords,
 } from '../../graph/index.ts';
-import { answerInWords, answerNotes } from '../answer-text.ts';
 import { comparedInWords } from '../commands/compare-lists.ts';
-import { withWholeTitles } from '../paper-lines.ts';
+import { answerInWords, answerNotes } from '../text/answer-text.ts';
+import { withWholeTitles } from '../text/paper-lines.ts';
 import { notKnown, type Outcome, outcome, outcomeOf } from './outcome.ts';
 import { questionTools } from './tools.ts';
 

@@ -1,5 +1,5 @@
 /** Describes every route with its parameters, from the OpenAPI description that the server gives. */
-import { readConfig } from '../../server/config.ts';
+import { readConfig } from '../../app/config.ts';
 import { describeApi } from '../../server/openapi.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
 

@@ -1,6 +1,6 @@
 /** Describes every command with its arguments and options, as `stemma --help` knows them. */
 import type { Command } from 'commander';
-import { createProgram } from '../../cli/program.ts';
+import { createProgram } from '../../cli/program/program.ts';
 
 export function commandReference(): string {
   const commands = createProgram('').commands.filter((command) => command.name() !== 'help');

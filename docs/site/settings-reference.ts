@@ -1,6 +1,7 @@
 /** Describes every environment variable. */
+
+import { settings } from '../../app/settings.ts';
 import { sourceNames } from '../../ingest/sources/source-names.ts';
-import { settings } from '../../server/settings.ts';
 
 export function settingsReference(): string {
   const rows = [...settings].map(([name, meaning]) => `| \`${name}\` | ${meaning} |`);

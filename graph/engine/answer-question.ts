@@ -10,8 +10,8 @@ import type { Plan } from '../answers/study.ts';
 import type { Page } from '../store/graph-store.ts';
 import type { Engine } from './engine.ts';
 import { AuthorNames } from './names/author-names.ts';
-import { toPaper } from './to-paper.ts';
-import { typicalPaper } from './topic-papers.ts';
+import { typicalPaper } from './names/topic-papers.ts';
+import { toPaper } from './papers/to-paper.ts';
 
 export type Answer =
   | AuthorsAnswer

@@ -2,12 +2,12 @@
 import PQueue from 'p-queue';
 import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
 import type { GraphStore } from '../store/graph-store.ts';
-import { mostDivided } from './divided-graph.ts';
 import type { EngineOptions } from './engine.ts';
-import type { LoadedGraph } from './loaded-graph.ts';
-import { clustersOf } from './queries/clusters.ts';
-import { subjectsOf } from './queries/subjects-of.ts';
-import { VersionCache } from './version-cache.ts';
+import type { LoadedGraph } from './memory/loaded-graph.ts';
+import { VersionCache } from './memory/version-cache.ts';
+import { clustersOf } from './queries/clusters/clusters.ts';
+import { mostDivided } from './queries/clusters/divided-graph.ts';
+import { subjectsOf } from './queries/clusters/subjects-of.ts';
 
 /** @param saveSnapshot lets the other process open the graph without reading the whole store */
 export function clusterTurns(

@@ -17,15 +17,15 @@ import type { ReadOptions } from '../questions/read-question.ts';
 import type { Understanding } from '../questions/understand.ts';
 import type { CountedPaper, GraphStore, Page } from '../store/graph-store.ts';
 import type { Bibliography, LibraryView } from './library-view.ts';
-import type { CompareQuery } from './queries/compare.ts';
-import type { CompareListsQuery } from './queries/compare-lists.ts';
+import type { ScopeLimits } from './memory/scope.ts';
+import type { CompareQuery } from './queries/compare/compare.ts';
+import type { CompareListsQuery } from './queries/compare/compare-lists.ts';
 import type { AskedLineage } from './queries/lineage.ts';
 import type { NeighboursQuery } from './queries/neighbours.ts';
-import type { PlanQuery } from './queries/plan.ts';
 import type { Stats } from './queries/stats.ts';
 import type { StemmaQuery } from './queries/stemma.ts';
-import type { ScopeLimits } from './scope.ts';
-import type { TopicQuestions } from './stage-titles.ts';
+import type { PlanQuery } from './queries/study/plan.ts';
+import type { TopicQuestions } from './queries/study/stage-titles.ts';
 
 export interface EngineOptions {
   /** Closed with the engine. */

@@ -3,11 +3,11 @@ import type { LineageQuery } from '../answers/lineage.ts';
 import type { MainPathQuery, PathsQuery } from '../answers/paths.ts';
 import type { Subject } from '../answers/study.ts';
 import type { GraphStore } from '../store/graph-store.ts';
-import { findPapers } from './find-papers.ts';
-import type { Need } from './graph-holder.ts';
-import { wholeGraphOnly } from './scope.ts';
-import { aroundScope, chainScope, collectionScope, walkScope } from './scope-walks.ts';
-import { papersStandingFor } from './topic-papers.ts';
+import type { Need } from './memory/graph-holder.ts';
+import { wholeGraphOnly } from './memory/scope.ts';
+import { aroundScope, chainScope, collectionScope, walkScope } from './memory/scope-walks.ts';
+import { findPapers } from './names/find-papers.ts';
+import { papersStandingFor } from './names/topic-papers.ts';
 
 /** A walk needs what it reaches. */
 export function walkNeed(store: GraphStore, query: LineageQuery): Need {

@@ -3,9 +3,9 @@
  * stand in is what the two dialects differ in.
  */
 import type { PaperType, StoredPaper } from '../index.ts';
+import { type CslName, others } from '../names/name-parts.ts';
 import { type CslItem, furtherOf, publishedWhole } from './csl.ts';
 import { plainLine, toLatex, toLatexTitle } from './latex.ts';
-import { type CslName, others } from './names.ts';
 
 export type BibtexDialect = 'bibtex' | 'biblatex';
 

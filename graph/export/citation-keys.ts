@@ -3,7 +3,7 @@
  * that the same papers have the same keys in whatever order they were asked for.
  */
 import { fold } from '../index.ts';
-import type { CslName } from './names.ts';
+import type { CslName } from '../names/name-parts.ts';
 
 export interface KeyParts {
   readonly id: string;

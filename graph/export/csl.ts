@@ -1,8 +1,8 @@
 /** A stored paper as a CSL item (citation style language, data schema 1.0.2): what reference managers and pandoc read. */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { cslFields } from '../model/further-fields.ts';
+import { type CslName, isUnnamed, others, parseNames } from '../names/name-parts.ts';
 import { plainLine } from './latex.ts';
-import { type CslName, isUnnamed, others, parseNames } from './names.ts';
 
 export interface CslItem {
   /** The citation key, so that `[@lamport1998part]` works in pandoc. */

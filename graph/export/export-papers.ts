@@ -1,5 +1,6 @@
 /** Papers as one text in a chosen format: the same papers give the same bytes, in whatever order they were asked for. */
 import type { StoredPaper } from '../index.ts';
+import { parseNames } from '../names/name-parts.ts';
 import { type BibtexDialect, toBibtex } from './bibtex.ts';
 import { citationKeys } from './citation-keys.ts';
 import { type CslItem, toCsl } from './csl.ts';
@@ -11,7 +12,6 @@ import { toGexf, toGraphml } from './graph-xml.ts';
 import { toJabrefGroups } from './jabref-groups.ts';
 import { plainLine } from './latex.ts';
 import { toMarkdown } from './markdown.ts';
-import { parseNames } from './names.ts';
 import { toRis } from './ris.ts';
 
 const writers: Readonly<Record<ExportFormat, (exported: Exported) => string>> = {

@@ -3,7 +3,7 @@
  * the next; an empty graph, and one that was away for long, is filled anew.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { knownSystems } from '../../graph/engine/known-systems.ts';
+import { knownSystems } from '../../graph/engine/names/known-systems.ts';
 import { isStemmaError, StemmaError } from '../../graph/model/errors.ts';
 import type { GraphChanges, GraphStore } from '../../graph/store/graph-store.ts';
 import type { Changes } from '../library/change-notes.ts';

@@ -4,7 +4,7 @@ import { shorten } from '../../graph/model/shorten.ts';
 import type { SourceRecord } from '../evidence.ts';
 import type { Library } from '../library/library.ts';
 import type { LineProgress, OnIngestEvent } from '../progress.ts';
-import type { ReadItem } from '../read/read-item.ts';
+import type { ReadItem } from '../read/entry/read-item.ts';
 import type { ReadList } from './list-input.ts';
 import { withStoredNames } from './resolve/library-candidates.ts';
 import { resolveItems } from './resolve/resolve-list.ts';

@@ -4,7 +4,7 @@ import { scholarlyKinds } from '../../graph/model/reading-list.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { EntryDecision } from '../library/decisions.ts';
 import { canonicalId } from '../library/decisions-check.ts';
-import type { PaperMention, ReadItem } from '../read/read-item.ts';
+import type { PaperMention, ReadItem } from '../read/entry/read-item.ts';
 import { listSource } from '../works/work.ts';
 import type { ReadList } from './list-input.ts';
 

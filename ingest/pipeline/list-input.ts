@@ -6,10 +6,10 @@ import { StemmaError } from '../../graph/model/errors.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { assignListIds } from '../library/list-ids.ts';
 import type { PostedList } from '../library/posted-lists.ts';
-import { decodeText, longestBibliography } from '../read/decode-text.ts';
 import { detectFormat, isListFormat, type ListFormat, parseListFormat } from '../read/detect-format.ts';
+import { decodeText, longestBibliography } from '../read/entry/decode-text.ts';
+import type { ReadListResult } from '../read/entry/read-item.ts';
 import { linkRole } from '../read/links/link-role.ts';
-import type { ReadListResult } from '../read/read-item.ts';
 import { readListText } from '../read/read-list-text.ts';
 import { type FetchOptions, fetchList } from './fetch/fetch-list.ts';
 

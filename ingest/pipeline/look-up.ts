@@ -2,7 +2,7 @@
 import type { SourceRecord, SourceReference } from '../evidence.ts';
 import type { ListDecisions } from '../library/decisions.ts';
 import type { OnIngestEvent } from '../progress.ts';
-import type { PaperMention } from '../read/read-item.ts';
+import type { PaperMention } from '../read/entry/read-item.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
 import type { OnFound } from './line-events.ts';
 import type { ReadList } from './list-input.ts';

@@ -1,15 +1,15 @@
 /** The one way from a list's text to its entries, whatever its format. */
-import { readBibtexList } from './bibtex.ts';
-import { readCslJsonList } from './csl-json.ts';
+import { readBibtexList } from './bibtex/bibtex.ts';
+import { readCslJsonList } from './csl-json/csl-json.ts';
 import { detectFormat, type ListFormat } from './detect-format.ts';
-import { readHtmlList } from './html.ts';
-import { readMarkdownList } from './markdown.ts';
-import { markupParsers } from './markup-parsers.ts';
-import { readPlainTextList } from './plain-text.ts';
-import type { ReadListResult } from './read-item.ts';
+import type { ReadListResult } from './entry/read-item.ts';
+import { readHtmlList } from './markdown/html.ts';
+import { readMarkdownList } from './markdown/markdown.ts';
+import { markupParsers } from './markdown/markup-parsers.ts';
 import { readWithinLimits } from './reading-limits.ts';
-import { readRisList } from './ris.ts';
-import { readZoteroRdf } from './zotero-rdf.ts';
+import { readRisList } from './ris/ris.ts';
+import { readPlainTextList } from './text/plain-text.ts';
+import { readZoteroRdf } from './zotero/zotero-rdf.ts';
 
 type Reader = (text: string, options: { readonly name: string }) => ReadListResult;
 

@@ -33,7 +33,7 @@ export interface SourceSetting {
   readonly key: string | null;
 }
 
-/** The environment's part in it, as `server/config.ts` reads it. */
+/** The environment's part in it, as `app/config.ts` reads it. */
 export interface SourceSettings {
   /** Where cache and budgets lie. */
   readonly home: string;

@@ -1,6 +1,6 @@
 /** Keeps the folders of this machine out of answers that others read; to its own user they say where things are. */
 import { dirname } from 'node:path';
-import type { Config } from '../config.ts';
+import type { Config } from '../../app/config.ts';
 import { builtPageFolder } from '../page.ts';
 import { type Exposure, isExposed } from './safety.ts';
 

@@ -1,7 +1,7 @@
 /** Gives every request an id, and notes how it went: a line in the log, and the metrics. */
 import { randomUUID } from 'node:crypto';
 import type { RequestHandler, Response } from 'express';
-import type { Config } from '../config.ts';
+import type { Config } from '../../app/config.ts';
 import type { Metrics } from './metrics.ts';
 
 /** A pino logger fits. */

@@ -3,10 +3,10 @@
  * list, so that what is served is what is described.
  */
 import type { z } from 'zod';
+import type { Config } from '../../app/config.ts';
 import type { Answer } from '../../graph/answers/answer.ts';
 import type { Engine } from '../../graph/index.ts';
 import type { Library } from '../../ingest/index.ts';
-import type { Config } from '../config.ts';
 import type { Jobs } from '../jobs/jobs.ts';
 import type { EventsReply } from './events.ts';
 import type { Metrics } from './metrics.ts';

@@ -5,8 +5,8 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { NextFunction, Request, Response } from 'express';
+import { type Config, isLoopback } from '../../app/config.ts';
 import { StemmaError } from '../../graph/index.ts';
-import { type Config, isLoopback } from '../config.ts';
 import { HttpProblem } from './problem.ts';
 
 export type Exposure = Pick<

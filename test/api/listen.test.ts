@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:net';
 import express from 'express';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { readConfig } from '../../server/config.ts';
+import { readConfig } from '../../app/config.ts';
 import { defaultPort, type RunningServer, startServer } from '../../server/listen.ts';
 
 /** The hosts that servers asked to bind. */

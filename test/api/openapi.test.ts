@@ -1,7 +1,7 @@
 import request from 'supertest';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { readConfig } from '../../server/config.ts';
+import { readConfig } from '../../app/config.ts';
 import { describeApi } from '../../server/openapi.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
 import { testServer } from './test-server.ts';

@@ -3,12 +3,12 @@
  * snapshot and the questions. Says how much memory that takes and how much is left.
  */
 import { freemem, totalmem } from 'node:os';
-import { encodeSnapshot, openSnapshot } from '../../graph/engine/snapshot-bytes.ts';
-import { buildFromTopology } from '../../graph/lineage/build-graph.ts';
-import { TopologyCollector } from '../../graph/lineage/collect-topology.ts';
-import { stronglyConnected } from '../../graph/lineage/strongly-connected.ts';
-import { traverse } from '../../graph/lineage/traversal.ts';
-import { walkRows } from '../../graph/lineage/walk-rows.ts';
+import { encodeSnapshot, openSnapshot } from '../../graph/engine/memory/snapshot-bytes.ts';
+import { walkRows } from '../../graph/lineage/arrays/walk-rows.ts';
+import { buildFromTopology } from '../../graph/lineage/loading/build-graph.ts';
+import { TopologyCollector } from '../../graph/lineage/loading/collect-topology.ts';
+import { stronglyConnected } from '../../graph/lineage/loading/strongly-connected.ts';
+import { traverse } from '../../graph/lineage/paths/traversal.ts';
 import { copyingModel } from './data/copying-model.ts';
 import { mostCited } from './data/datasets.ts';
 import { cpuMsOf, peakMemoryMb } from './measure.ts';

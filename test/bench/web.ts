@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { type StemmaPaper, stemmaRows } from '../../graph/lineage/stemma-rows.ts';
+import { type StemmaPaper, stemmaRows } from '../../graph/layout/stemma-rows.ts';
 import { type FieldPaper, fieldLayout } from '../../web/layouts/field-layout.ts';
 import { type StemmaInput, stemmaLayout } from '../../web/layouts/stemma-layout.ts';
 

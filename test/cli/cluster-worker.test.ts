@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { readConfig } from '../../app/config.ts';
 import { type ClustersAnswer, clustersDefaults, openEngine, openStore } from '../../graph/index.ts';
-import { readConfig } from '../../server/config.ts';
 import { smallGraph } from '../unit/graph/engine/small-graph.ts';
 
 interface Worker {

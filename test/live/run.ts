@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { loadEnvironmentFile, readConfig } from '../../server/config.ts';
+import { loadEnvironmentFile, readConfig } from '../../app/config.ts';
 import { wellKnown } from './probes.ts';
 import { type SmokeResult, smoke, smokeText } from './smoke.ts';
 

@@ -3,7 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { RawTopology } from '../../graph/lineage/collect-topology.ts';
+import type { RawTopology } from '../../graph/lineage/loading/collect-topology.ts';
 import { importedState } from '../../graph/store/neo4j/schema.ts';
 
 export const idOf = (paper: number): string => `doi:10.1000/${paper}`;

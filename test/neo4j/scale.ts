@@ -6,7 +6,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Engine, type GraphStore, type Lineage, openEngine } from '../../graph/index.ts';
-import type { RawTopology } from '../../graph/lineage/collect-topology.ts';
+import type { RawTopology } from '../../graph/lineage/loading/collect-topology.ts';
 import { openNeo4jStore } from '../../graph/store/neo4j/neo4j-store.ts';
 import { copyingModel } from '../bench/data/copying-model.ts';
 import { startNeo4j } from '../support/neo4j-server.ts';

@@ -12,7 +12,7 @@ import extractTsConfig from 'dependency-cruiser/config-utl/extract-ts-config';
 import config from '../../.dependency-cruiser.mjs';
 
 const project = fileURLToPath(new URL('../..', import.meta.url));
-const folders = ['graph', 'ingest', 'server', 'cli', 'data', 'docs', 'web', 'test'];
+const folders = ['graph', 'ingest', 'app', 'server', 'cli', 'data', 'docs', 'web', 'test'];
 
 export async function checkBorders(baseDir = project) {
   const there = folders.filter((folder) => existsSync(`${baseDir}/${folder}`));

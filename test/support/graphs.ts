@@ -4,12 +4,12 @@
  */
 
 import fc from 'fast-check';
-import { type BuildOptions, type BuiltGraph, buildGraph } from '../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../graph/lineage/citation-graph.ts';
-import type { PaperRow } from '../../graph/lineage/collect-topology.ts';
-import { NameCollector, type NameIndex } from '../../graph/lineage/name-index.ts';
-import { stronglyConnected } from '../../graph/lineage/strongly-connected.ts';
-import { walkRows } from '../../graph/lineage/walk-rows.ts';
+import type { CitationGraph } from '../../graph/lineage/arrays/citation-graph.ts';
+import { walkRows } from '../../graph/lineage/arrays/walk-rows.ts';
+import { NameCollector, type NameIndex } from '../../graph/lineage/facts/name-index.ts';
+import { type BuildOptions, type BuiltGraph, buildGraph } from '../../graph/lineage/loading/build-graph.ts';
+import type { PaperRow } from '../../graph/lineage/loading/collect-topology.ts';
+import { stronglyConnected } from '../../graph/lineage/loading/strongly-connected.ts';
 
 /** A year, an ISO date, or null for an unknown year. */
 export type When = number | string | null;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { PaperRow } from '../../graph/lineage/collect-topology.ts';
+import type { PaperRow } from '../../graph/lineage/loading/collect-topology.ts';
 
 /** Papers by the index of the file and all its lines, loops and repeats too, as `[citing, cited]`. */
 export interface Network {

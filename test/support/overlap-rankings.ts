@@ -1,7 +1,7 @@
 /** Papers ranked by co-citation or coupling alone, as other libraries rank them: what the oracles are compared with. */
-import { type CitationGraph, citersOf, referenceCount, timesCited } from '../../graph/lineage/citation-graph.ts';
-import { addCoCitations, addCouplings } from '../../graph/lineage/similar-papers.ts';
-import { type WeightSums, withSums } from '../../graph/lineage/weighted-papers.ts';
+import { type CitationGraph, citersOf, referenceCount, timesCited } from '../../graph/lineage/arrays/citation-graph.ts';
+import { type WeightSums, withSums } from '../../graph/lineage/arrays/weighted-papers.ts';
+import { addCoCitations, addCouplings } from '../../graph/lineage/similarity/similar-papers.ts';
 
 interface ScoredPaper {
   readonly paper: number;

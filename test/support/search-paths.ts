@@ -1,15 +1,15 @@
 /** Counts search paths without pauses, and weighs a path. */
-import type { CitationGraph } from '../../graph/lineage/citation-graph.ts';
-import { add, type ScaledNumber } from '../../graph/lineage/scaled-numbers.ts';
+import type { CitationGraph } from '../../graph/lineage/arrays/citation-graph.ts';
+import { atOnce } from '../../graph/lineage/arrays/steps.ts';
+import { add, type ScaledNumber } from '../../graph/lineage/main-path/scaled-numbers.ts';
 import {
   type Collection,
   type SearchPathCounts,
   type SearchPathMethod,
   searchPathCounts,
   searchPathWeight,
-} from '../../graph/lineage/search-path-count.ts';
-import { atOnce } from '../../graph/lineage/steps.ts';
-import { traverse } from '../../graph/lineage/traversal.ts';
+} from '../../graph/lineage/main-path/search-path-count.ts';
+import { traverse } from '../../graph/lineage/paths/traversal.ts';
 
 export function countsOf(collection: Collection, method: SearchPathMethod = 'spc'): SearchPathCounts {
   return atOnce(searchPathCounts(collection, method));

@@ -8,7 +8,7 @@ import {
   type SidedPaper,
   type StemmaSpacing,
   sharedAxis,
-} from '../../graph/lineage/stemma-rows.ts';
+} from '../../graph/layout/stemma-rows.ts';
 
 export interface BothWaysPaper {
   readonly id: string;

@@ -2,7 +2,7 @@
  * The stemma on the stage: `bothWaysRows` places papers in rows, this fits them to the stage: years as far apart as its width
  * allows, rows as its height does.
  */
-import type { StemmaSpacing } from '../../graph/lineage/stemma-rows.ts';
+import type { StemmaSpacing } from '../../graph/layout/stemma-rows.ts';
 import { type BothWaysRows, bothWaysRows, bothWaysWidth, placeable } from './both-ways.ts';
 import type { PlacedLine, PlacedNode, Scene, StageSize } from './scene.ts';
 

@@ -5,10 +5,10 @@ import { parseIdentifier } from '../../model/identifiers.ts';
 import type { Meaning, Names } from '../../questions/names.ts';
 import { typingErrors } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
-import { searchPapers } from '../queries/search.ts';
 import { AuthorNames, isCalled } from './author-names.ts';
 import { contentWords, matchPaper, titlesWith } from './match-paper.ts';
 import { type NamedThing, type NamedThings, nameWeights } from './named-things.ts';
+import { searchPapers } from './search.ts';
 import { noIndex, type TitleIndex } from './title-index.ts';
 
 const mostPapers = 5000;

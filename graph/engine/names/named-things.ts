@@ -4,7 +4,6 @@
  */
 
 import type { SubjectKind } from '../../answers/question.ts';
-import { carriedTopic } from '../../lineage/carried-topic.ts';
 import {
   findFirstHalf,
   findName,
@@ -13,12 +12,13 @@ import {
   namesNear,
   papersOfName,
   writtenName,
-} from '../../lineage/name-index.ts';
+} from '../../lineage/facts/name-index.ts';
+import { carriedTopic } from '../../lineage/similarity/carried-topic.ts';
 import { fold } from '../../model/folding.ts';
 import type { System } from '../../model/system.ts';
 import { allowedErrors } from '../../questions/spelling.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import type { NamedPapers } from './paper-names.ts';
+import type { NamedPapers } from '../memory/paper-names.ts';
 
 export interface NamedThing {
   readonly kind: SubjectKind;

@@ -1,9 +1,9 @@
 /** What the words of all titles tell, where they are held: it spares most questions to the store's full text. */
-import { knownWords, papersWithWords } from '../../lineage/title-words.ts';
+import { knownWords, papersWithWords } from '../../lineage/facts/title-words.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import type { LoadedGraph } from '../loaded-graph.ts';
-import { wordsAsTopic } from '../topic-papers.ts';
+import type { LoadedGraph } from '../memory/loaded-graph.ts';
+import { wordsAsTopic } from './topic-papers.ts';
 
 export interface TitleIndex {
   /** Papers that some words lead to, the most typical first. */

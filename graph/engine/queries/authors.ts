@@ -5,10 +5,10 @@ import type { Subject } from '../../answers/study.ts';
 import { fold } from '../../model/folding.ts';
 import { surname } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { type LoadedGraph, scopeIfAny } from '../loaded-graph.ts';
-import { NumberedPapers } from '../numbered-papers.ts';
-import { subjectPapers } from '../topic-papers.ts';
+import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
+import { subjectPapers } from '../names/topic-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
 
 const mostPapers = 60;
 

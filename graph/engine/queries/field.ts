@@ -3,20 +3,20 @@
  * citations among them, each with how much the newer paper builds on the older one.
  */
 import type { FieldAnswer, FieldQuery } from '../../answers/lineage.ts';
-import { type CitationGraph, paperFlags, recordedPapers, timesCited } from '../../lineage/citation-graph.ts';
-import { identity, inverse } from '../../lineage/compressed-rows.ts';
-import { Descent } from '../../lineage/descent.ts';
-import { citationsAmong, lineageAmong } from '../../lineage/lineage-dag.ts';
-import { mostCitedThenOldest } from '../../lineage/ranked-papers.ts';
-import { transitiveReduction } from '../../lineage/transitive-reduction.ts';
-import { rowStart } from '../../lineage/walk-rows.ts';
+import { type CitationGraph, paperFlags, recordedPapers, timesCited } from '../../lineage/arrays/citation-graph.ts';
+import { identity, inverse } from '../../lineage/arrays/compressed-rows.ts';
+import { citationsAmong, lineageAmong } from '../../lineage/arrays/lineage-dag.ts';
+import { mostCitedThenOldest } from '../../lineage/arrays/ranked-papers.ts';
+import { rowStart } from '../../lineage/arrays/walk-rows.ts';
+import { Descent } from '../../lineage/descent/descent.ts';
+import { transitiveReduction } from '../../lineage/paths/transitive-reduction.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { findPapers } from '../find-papers.ts';
-import type { LoadedGraph } from '../loaded-graph.ts';
-import { nextTurn } from '../next-turn.ts';
-import { NumberedPapers } from '../numbered-papers.ts';
-import { byYearThenId } from '../paper-order.ts';
+import type { LoadedGraph } from '../memory/loaded-graph.ts';
+import { nextTurn } from '../memory/next-turn.ts';
+import { findPapers } from '../names/find-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
+import { byYearThenId } from '../papers/paper-order.ts';
 
 const rule = 'those of the reading lists first, then those most cited in this graph';
 /** A collection with fewer papers of its own also shows what several of them cite. */

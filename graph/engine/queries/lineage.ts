@@ -3,16 +3,16 @@
  * along citations, toward newer ones): the answer of the contract, with its bounds and gaps said.
  */
 import type { Lineage, LineageQuery } from '../../answers/lineage.ts';
-import { type CitationGraph, unknownYear } from '../../lineage/citation-graph.ts';
-import { familyTree } from '../../lineage/family-tree.ts';
-import { type ShownPaper, type ShownPapers, shownPapers } from '../../lineage/shown-papers.ts';
-import { type Traversal, traverse } from '../../lineage/traversal.ts';
+import { type CitationGraph, unknownYear } from '../../lineage/arrays/citation-graph.ts';
+import { familyTree } from '../../lineage/descent/family-tree.ts';
+import { type ShownPaper, type ShownPapers, shownPapers } from '../../lineage/paths/shown-papers.ts';
+import { type Traversal, traverse } from '../../lineage/paths/traversal.ts';
 import type { LineageDirection } from '../../model/citation.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { findPapers } from '../find-papers.ts';
-import { type LoadedGraph, numberOf, scopeOf } from '../loaded-graph.ts';
-import { toPaper } from '../to-paper.ts';
+import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
+import { findPapers } from '../names/find-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { toPaper } from '../papers/to-paper.ts';
 
 export const limitRule = 'nearer first, then more cited in this graph, then by id';
 

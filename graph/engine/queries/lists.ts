@@ -5,7 +5,7 @@ import { type MatchEvidence, summarizeList } from '../../model/reading-list.ts';
 import { shorten } from '../../model/shorten.ts';
 import type { CountedPaper, GraphStore, ListLine } from '../../store/graph-store.ts';
 import type { LibraryView } from '../library-view.ts';
-import { toPaper } from '../to-paper.ts';
+import { toPaper } from '../papers/to-paper.ts';
 
 /** The list with its entries in the order of its text, papers embedded. @throws StemmaError `not-found` */
 export async function listWithEntries(

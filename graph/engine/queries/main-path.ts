@@ -4,16 +4,16 @@
  * is.
  */
 import type { MainPathAnswer, MainPathQuery, WeighedCitation } from '../../answers/paths.ts';
-import { recordedPapers } from '../../lineage/citation-graph.ts';
-import { lineageAmong, lineageDag } from '../../lineage/lineage-dag.ts';
-import { type MainPathCitation, mainPaths } from '../../lineage/main-paths.ts';
-import type { Collection } from '../../lineage/search-path-count.ts';
+import { recordedPapers } from '../../lineage/arrays/citation-graph.ts';
+import { lineageAmong, lineageDag } from '../../lineage/arrays/lineage-dag.ts';
+import { type MainPathCitation, mainPaths } from '../../lineage/main-path/main-paths.ts';
+import type { Collection } from '../../lineage/main-path/search-path-count.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { findPaper, findPapers } from '../find-papers.ts';
-import { type LoadedGraph, numberOf, scopeOf } from '../loaded-graph.ts';
-import { inTurns } from '../next-turn.ts';
-import { NumberedPapers } from '../numbered-papers.ts';
+import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
+import { inTurns } from '../memory/next-turn.ts';
+import { findPaper, findPapers } from '../names/find-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
 
 /** More papers on longest chains than this are not named: then the chain says nothing. */
 const criticalShown = 500;

@@ -1,12 +1,12 @@
 /** One step: the papers that a paper cites (`references`, older) or that cite it (`citations`, newer). */
 import type { Neighbour } from '../../answers/paper.ts';
-import { weightedMentions } from '../../lineage/citation-strength.ts';
-import { statedScore } from '../../lineage/descent.ts';
+import { statedScore } from '../../lineage/descent/descent.ts';
+import { weightedMentions } from '../../lineage/facts/citation-strength.ts';
 import type { Citation, NeighbourDirection } from '../../model/citation.ts';
 import type { GraphStore, Page } from '../../store/graph-store.ts';
-import { findPaper } from '../find-papers.ts';
-import { toPaper } from '../to-paper.ts';
-import { citationInWords } from '../why-descent.ts';
+import { findPaper } from '../names/find-papers.ts';
+import { toPaper } from '../papers/to-paper.ts';
+import { citationInWords } from '../papers/why-descent.ts';
 
 export interface NeighboursQuery {
   readonly limit: number;

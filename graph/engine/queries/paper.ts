@@ -3,9 +3,9 @@ import type { Listing, PaperDetails } from '../../answers/paper.ts';
 import type { Plan } from '../../answers/study.ts';
 import type { PaperRecord } from '../../model/paper.ts';
 import type { GraphStore, ListLine } from '../../store/graph-store.ts';
-import { findPaper } from '../find-papers.ts';
 import type { LibraryView } from '../library-view.ts';
-import { toPaper } from '../to-paper.ts';
+import { findPaper } from '../names/find-papers.ts';
+import { toPaper } from '../papers/to-paper.ts';
 
 type Companion = Plan['stages'][number]['papers'][number]['companions'][number];
 

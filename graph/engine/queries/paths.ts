@@ -3,20 +3,20 @@
  * them when direction does not matter.
  */
 import type { PathsAnswer, PathsQuery } from '../../answers/paths.ts';
-import { type Chains, withChains } from '../../lineage/between.ts';
-import { connectors } from '../../lineage/connectors.ts';
-import { kShortestPaths, longestPath } from '../../lineage/ranked-paths.ts';
-import { shortestPaths } from '../../lineage/shortest-paths.ts';
-import { tellingPaths } from '../../lineage/telling-paths.ts';
+import { tellingPaths } from '../../lineage/descent/telling-paths.ts';
+import { type Chains, withChains } from '../../lineage/paths/between.ts';
+import { connectors } from '../../lineage/paths/connectors.ts';
+import { kShortestPaths, longestPath } from '../../lineage/paths/ranked-paths.ts';
+import { shortestPaths } from '../../lineage/paths/shortest-paths.ts';
 import type { Citation } from '../../model/citation.ts';
 import { StemmaError } from '../../model/errors.ts';
 import { labelsOf } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { findPaper } from '../find-papers.ts';
-import { type LoadedGraph, numberOf, scopeOf } from '../loaded-graph.ts';
-import { NumberedPapers } from '../numbered-papers.ts';
-import { stepInWords } from '../why-descent.ts';
+import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
+import { findPaper } from '../names/find-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
+import { stepInWords } from '../papers/why-descent.ts';
 
 /** @throws StemmaError `not-found` for either end, `bad-input` when they are the same paper */
 export async function pathsBetween(store: GraphStore, loaded: LoadedGraph, query: PathsQuery): Promise<PathsAnswer> {

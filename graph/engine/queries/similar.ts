@@ -1,13 +1,13 @@
 /** Papers that are cited together with this one, or those of a topic, and that cite the same; neither older nor newer by rule. */
 import type { SimilarAnswer } from '../../answers/reading.ts';
 import type { Subject } from '../../answers/study.ts';
-import { similarPapers } from '../../lineage/similar-papers.ts';
-import { similarToSeveral } from '../../lineage/similar-to-several.ts';
+import { similarPapers } from '../../lineage/similarity/similar-papers.ts';
+import { similarToSeveral } from '../../lineage/similarity/similar-to-several.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { type LoadedGraph, scopeIfAny } from '../loaded-graph.ts';
-import { NumberedPapers } from '../numbered-papers.ts';
-import { subjectPapers } from '../topic-papers.ts';
+import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
+import { subjectPapers } from '../names/topic-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
 
 export async function similarTo(
   store: GraphStore,

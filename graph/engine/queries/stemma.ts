@@ -3,17 +3,17 @@
  * toward older), each paper hanging from the one that it most likely comes from, with the reason.
  */
 import type { LineageQuery, StemmaAnswer } from '../../answers/lineage.ts';
-import { familyTree, type TreePaper } from '../../lineage/family-tree.ts';
-import { cutTree } from '../../lineage/family-tree-cut.ts';
-import type { PaperFacts } from '../../lineage/paper-facts.ts';
-import type { ShownPaper } from '../../lineage/shown-papers.ts';
+import { familyTree, type TreePaper } from '../../lineage/descent/family-tree.ts';
+import { cutTree } from '../../lineage/descent/family-tree-cut.ts';
+import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
+import type { ShownPaper } from '../../lineage/paths/shown-papers.ts';
 import type { Citation } from '../../model/citation.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { findPapers } from '../find-papers.ts';
-import { type LoadedGraph, numberOf, scopeOf } from '../loaded-graph.ts';
-import { NumberedPapers } from '../numbered-papers.ts';
-import { measuredReason, statedReason } from '../why-descent.ts';
+import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
+import { findPapers } from '../names/find-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
+import { measuredReason, statedReason } from '../papers/why-descent.ts';
 import { limitRule, walkAndChoose } from './lineage.ts';
 
 export interface StemmaQuery extends LineageQuery {

@@ -4,8 +4,8 @@ import type { Subject } from '../../answers/study.ts';
 import { labelOf } from '../../model/paper-label.ts';
 import type { System } from '../../model/system.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
-import { completenessOf } from '../completeness.ts';
-import { toPaper } from '../to-paper.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { toPaper } from '../papers/to-paper.ts';
 
 /** Those with a stated link to the subject itself. */
 export function systemsDirectlyOn(systems: readonly System[], of: Subject): System[] {

@@ -4,12 +4,12 @@
  */
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { type Authorship, authorshipsOf, authorsOf } from '../../names/authors.ts';
+import { venueName } from '../../names/venue-names.ts';
 import type { GraphStore, ListContents } from '../graph-store.ts';
-import { type Authorship, authorshipsOf, authorsOf } from './authors.ts';
 import { CsvTable, csvOptions } from './csv-table.ts';
 import { citationProperties, type Properties, paperProperties } from './properties.ts';
 import { importedState } from './schema.ts';
-import { venueName } from './venue-names.ts';
 import { authorProperties } from './write-authors.ts';
 import { parentOf, sectionsOf } from './write-lists.ts';
 import { systemProperties } from './write-systems.ts';

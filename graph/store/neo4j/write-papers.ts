@@ -2,9 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { StemmaError } from '../../model/errors.ts';
 import type { Alias, StoredPaper } from '../../model/paper.ts';
+import { venueName } from '../../names/venue-names.ts';
 import type { ChangeCounts, GraphChanges } from '../graph-store.ts';
 import { asStored, decodePaper, type Properties, paperProperties } from './properties.ts';
-import { venueName } from './venue-names.ts';
 import { drawAuthors, releaseAuthors } from './write-authors.ts';
 import { moveCitations } from './write-citations.ts';
 import type { Writing } from './writing.ts';

@@ -3,7 +3,7 @@ import type { PaperRecord, ReferenceString, StoredPaper } from '../../../graph/m
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { Library } from '../../library/library.ts';
-import type { PaperMention, ReadItem } from '../../read/read-item.ts';
+import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import { listSource } from '../../works/work.ts';
 import { itemsOfStored } from '../review/stored-items.ts';
 import type { Edit } from './finding.ts';

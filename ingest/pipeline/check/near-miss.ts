@@ -6,7 +6,7 @@ import { fold } from '../../../graph/model/folding.ts';
 import { describePaper, surname } from '../../../graph/model/paper-label.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { SourceRecord } from '../../evidence.ts';
-import type { PaperMention } from '../../read/read-item.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { sourceCandidates } from '../resolve/candidates.ts';
 import { resolveMention } from '../resolve/resolve-mention.ts';

@@ -1,6 +1,6 @@
 /** Lines that name a paper as a preprint, though it has appeared since. */
 import type { PaperRecord } from '../../../graph/model/paper.ts';
-import type { PaperMention } from '../../read/read-item.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
 import type { Finding } from './finding.ts';
 

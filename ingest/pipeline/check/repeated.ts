@@ -1,7 +1,7 @@
 /** Papers that two lines name. A list that shows its papers twice on purpose, by subject and by year, is left alone. */
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
-import type { PaperMention } from '../../read/read-item.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import { isDecorated, normalizeTitle } from '../../titles.ts';
 import { type CheckedEntry, type CheckedList, titleOf } from './checked-list.ts';
 import type { Finding } from './finding.ts';

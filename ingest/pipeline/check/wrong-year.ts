@@ -2,7 +2,7 @@
  * Years that no version of a paper can have. A report comes before its conference and a journal's version years after, and
  * sources know the later ones better: an earlier year is wrong only when the line links to the very version that has another.
  */
-import type { PaperMention } from '../../read/read-item.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
 import type { Finding } from './finding.ts';
 import { isYearSlip } from './title-slips.ts';

@@ -2,7 +2,7 @@
  * Why what stands under one id is one work: told anew from the stored evidence, with the rules that merged it. The chain
  * shown is the surest one: each record or printed form is tied to the member before it with which it agrees best.
  */
-import { findPaper } from '../../../graph/engine/find-papers.ts';
+import { findPaper } from '../../../graph/engine/names/find-papers.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord, ReferenceString } from '../../../graph/model/paper.ts';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';

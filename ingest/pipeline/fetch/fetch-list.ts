@@ -5,7 +5,7 @@
 import { isIP } from 'node:net';
 import type { Response } from 'undici';
 import { isStemmaError, StemmaError } from '../../../graph/model/errors.ts';
-import { longestBibliography } from '../../read/decode-text.ts';
+import { longestBibliography } from '../../read/entry/decode-text.ts';
 import {
   BadRedirect,
   follow,

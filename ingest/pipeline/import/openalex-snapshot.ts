@@ -4,7 +4,7 @@
  */
 import { readdir, stat } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import { nameKey } from '../../../graph/lineage/name-index.ts';
+import { nameKey } from '../../../graph/lineage/facts/name-index.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { mapWorks, sink } from '../../sources/openalex/mapping.ts';

@@ -5,7 +5,7 @@
 import { identifierKeys, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import type { OnIngestEvent } from '../../progress.ts';
-import type { PaperMention, ReadItem } from '../../read/read-item.ts';
+import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { OnFound } from '../line-events.ts';
 import { askedMentions } from '../resolve/resolve-list.ts';

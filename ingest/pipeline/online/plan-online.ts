@@ -5,7 +5,7 @@
  */
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord } from '../../evidence.ts';
-import type { PaperMention, ReadItem } from '../../read/read-item.ts';
+import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { PlannedAsking } from '../../sources/source-planner.ts';
 import { askedMentions } from '../resolve/resolve-list.ts';

@@ -5,7 +5,7 @@ import {
   type MatchCandidate,
   scholarlyKinds,
 } from '../../../graph/model/reading-list.ts';
-import type { PaperMention } from '../../read/read-item.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import type { MetadataSource, TitleQuery } from '../../sources/metadata-source.ts';
 import { titledReadings } from '../resolve/readings.ts';
 

@@ -7,7 +7,7 @@
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { LookUpTry, MatchCandidate } from '../../../graph/model/reading-list.ts';
 import type { SourceRecord } from '../../evidence.ts';
-import type { PaperMention, ReadItem } from '../../read/read-item.ts';
+import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { recordCandidate } from '../resolve/candidates.ts';
 import { resolveMention } from '../resolve/resolve-mention.ts';

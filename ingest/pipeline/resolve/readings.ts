@@ -1,6 +1,6 @@
 /** The ways in which a mention can be read, likeliest first: each is looked up until one gives a work. */
 import type { LookUpTry } from '../../../graph/model/reading-list.ts';
-import type { CitationReading, PaperMention } from '../../read/read-item.ts';
+import type { CitationReading, PaperMention } from '../../read/entry/read-item.ts';
 import { normalizeTitle } from '../../titles.ts';
 
 export interface TriedReading {

@@ -4,8 +4,8 @@
  */
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { EntryKind, LookUpTry, MatchCandidate } from '../../../graph/model/reading-list.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
-import type { PaperMention } from '../../read/read-item.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import { chooseByCitation, chooseByTitle, type TitleChoice, type WorkVerdict } from '../../works/choose-title.ts';
 import { isAboutTitle } from '../../works/cited-work.ts';

@@ -1,6 +1,6 @@
 /** What speaks for and against a candidate for a list's line, in words. */
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
-import type { PaperMention } from '../../read/read-item.ts';
+import type { PaperMention } from '../../read/entry/read-item.ts';
 import { toComparable } from '../../works/compare.ts';
 import { surnamesAgree, toSurnames } from '../../works/surnames.ts';
 import { titleSimilarity } from '../../works/title-similarity.ts';

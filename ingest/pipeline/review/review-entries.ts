@@ -1,5 +1,5 @@
 /** The entries of a list that a person may want to settle, with candidates and what speaks for each. */
-import { nextTurn } from '../../../graph/engine/next-turn.ts';
+import { nextTurn } from '../../../graph/engine/memory/next-turn.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { parseIdentifier } from '../../../graph/model/identifiers.ts';
@@ -8,7 +8,7 @@ import { scholarlyKinds } from '../../../graph/model/reading-list.ts';
 import type { CountedPaper, GraphStore } from '../../../graph/store/graph-store.ts';
 import type { StoredList } from '../../library/list-rows.ts';
 import type { Stores } from '../../library/stores.ts';
-import type { PaperMention, ReadItem } from '../../read/read-item.ts';
+import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import { similarityFloor } from '../../works/compare.ts';
 import { alikePapers } from '../explain/alike-papers.ts';
 import { judgeCandidate } from './candidate-reasons.ts';

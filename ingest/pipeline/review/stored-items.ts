@@ -1,7 +1,7 @@
 /** A stored list as its reader gives it: entries with the papers that they name. */
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
 import { detectFormat, type ListFormat, parseListFormat } from '../../read/detect-format.ts';
-import type { ReadItem } from '../../read/read-item.ts';
+import type { ReadItem } from '../../read/entry/read-item.ts';
 import { readListText } from '../../read/read-list-text.ts';
 import type { ListText } from '../list-input.ts';
 

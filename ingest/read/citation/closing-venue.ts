@@ -1,5 +1,5 @@
 /** "Title, Theoretical Computer Science 2000": a venue in full between the last comma of a title and the year that ends the text. */
-import type { CitationReading } from '../read-item.ts';
+import type { CitationReading } from '../entry/read-item.ts';
 import { namesOnly } from './names.ts';
 import { isAbbreviation, yearPattern } from './publication.ts';
 import { bareTitle } from './title-end.ts';

@@ -1,5 +1,5 @@
 /** Titles that a link, bold print or their place marks, and lines that are citations without any mark. */
-import type { CitationReading } from '../read-item.ts';
+import type { CitationReading } from '../entry/read-item.ts';
 import { namesOnly, readNames } from './names.ts';
 import { isVenue, yearPattern } from './publication.ts';
 import {

@@ -3,7 +3,7 @@
  * behind the title, or there is no title at all; each form that fits gives a reading, the likeliest first.
  */
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
-import type { CitationReading } from '../read-item.ts';
+import type { CitationReading } from '../entry/read-item.ts';
 import { cleanCitation } from './clean-text.ts';
 import { type NameList, readNames } from './names.ts';
 import { isAbbreviation, isVenue, printIn, yearIn, yearPattern } from './publication.ts';

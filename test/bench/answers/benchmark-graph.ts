@@ -1,8 +1,9 @@
 /** The graph around the surveys: `graph-ids`, `graph-citations` and `graph-papers` of a folder of benchmarks. */
-import { buildGraph } from '../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import type { PaperRow } from '../../../graph/lineage/collect-topology.ts';
-import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../../graph/lineage/title-words.ts';
+
+import type { CitationGraph } from '../../../graph/lineage/arrays/citation-graph.ts';
+import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../../graph/lineage/facts/title-words.ts';
+import { buildGraph } from '../../../graph/lineage/loading/build-graph.ts';
+import type { PaperRow } from '../../../graph/lineage/loading/collect-topology.ts';
 import { readText } from './files.ts';
 
 export interface PlainPaper {

@@ -2,7 +2,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readBundledSystems } from '../../../cli/session.ts';
+import { readBundledSystems } from '../../../app/session.ts';
 import type { PaperLine } from '../../../data/build/paper-line.ts';
 import { bundledBibliographies } from '../../../data/index.ts';
 import { type Engine, identifierKeys, openEngine, openStore } from '../../../graph/index.ts';

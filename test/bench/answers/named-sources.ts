@@ -1,6 +1,6 @@
 /** Papers whose readers named the papers they come from (`sources`), put into the graph around the surveys by their titles. */
 
-import { Descent } from '../../../graph/lineage/descent.ts';
+import { Descent } from '../../../graph/lineage/descent/descent.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { PlainPaper, TitledGraph } from './benchmark-graph.ts';
 import { mean } from './figures.ts';

@@ -1,13 +1,13 @@
 /** Surveys of computer science: which papers belong to their topic, and how their authors divide them. */
 
-import { buildGraph } from '../../../graph/lineage/build-graph.ts';
-import { adjustedRandIndex } from '../../../graph/lineage/cluster-stability.ts';
-import { completeList } from '../../../graph/lineage/complete-list.ts';
-import { NameCollector } from '../../../graph/lineage/name-index.ts';
-import { subjectsAmong } from '../../../graph/lineage/subjects.ts';
-import { titleWords } from '../../../graph/lineage/title-words.ts';
-import { topicFromWords } from '../../../graph/lineage/topic-from-words.ts';
-import type { PaperWeight } from '../../../graph/lineage/weighted-papers.ts';
+import type { PaperWeight } from '../../../graph/lineage/arrays/weighted-papers.ts';
+import { adjustedRandIndex } from '../../../graph/lineage/clusters/cluster-stability.ts';
+import { subjectsAmong } from '../../../graph/lineage/clusters/subjects.ts';
+import { NameCollector } from '../../../graph/lineage/facts/name-index.ts';
+import { titleWords } from '../../../graph/lineage/facts/title-words.ts';
+import { buildGraph } from '../../../graph/lineage/loading/build-graph.ts';
+import { completeList } from '../../../graph/lineage/similarity/complete-list.ts';
+import { topicFromWords } from '../../../graph/lineage/similarity/topic-from-words.ts';
 import { randomNumbers } from '../data/copying-model.ts';
 import { adjustedMutualInformation } from './agreement-of-partitions.ts';
 import type { TitledGraph } from './benchmark-graph.ts';

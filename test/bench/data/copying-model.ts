@@ -5,9 +5,9 @@
  * against time. It has no subjects, so it says nothing about clusters.
  */
 
-import type { RawTopology } from '../../../graph/lineage/collect-topology.ts';
-import { datePrecision } from '../../../graph/lineage/publication-date.ts';
-import { stringList } from '../../../graph/lineage/string-table.ts';
+import { stringList } from '../../../graph/lineage/arrays/string-table.ts';
+import type { RawTopology } from '../../../graph/lineage/loading/collect-topology.ts';
+import { datePrecision } from '../../../graph/lineage/loading/publication-date.ts';
 
 /** References of the papers of hep-th on the average of each of forty equal parts of them, from few to many. */
 const referencesOfHepth = [

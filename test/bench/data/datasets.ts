@@ -5,10 +5,10 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { encodeSnapshot, openSnapshot } from '../../../graph/engine/snapshot-bytes.ts';
-import { type BuiltGraph, buildFromTopology, buildGraph } from '../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import { traverse } from '../../../graph/lineage/traversal.ts';
+import { encodeSnapshot, openSnapshot } from '../../../graph/engine/memory/snapshot-bytes.ts';
+import type { CitationGraph } from '../../../graph/lineage/arrays/citation-graph.ts';
+import { type BuiltGraph, buildFromTopology, buildGraph } from '../../../graph/lineage/loading/build-graph.ts';
+import { traverse } from '../../../graph/lineage/paths/traversal.ts';
 import { networkRows, readHepth } from '../../support/hepth.ts';
 import { copyingModel, randomNumbers } from './copying-model.ts';
 

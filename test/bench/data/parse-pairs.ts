@@ -2,7 +2,7 @@
  * Text of `citing cited` lines to rows in both directions: what a graph library does when it reads an edge list. Reads the
  * bytes, since a string a line would cost more than all the rest.
  */
-import { type CompressedRows, transpose } from '../../../graph/lineage/compressed-rows.ts';
+import { type CompressedRows, transpose } from '../../../graph/lineage/arrays/compressed-rows.ts';
 
 const digitZero = 48;
 

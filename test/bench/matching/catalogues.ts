@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { decodeText } from '../../../ingest/read/decode-text.ts';
+import { decodeText } from '../../../ingest/read/entry/decode-text.ts';
 import { CandidateIndex } from '../../../ingest/works/candidate-index.ts';
 import { chooseByTitle } from '../../../ingest/works/choose-title.ts';
 import { type Comparable, compareDescriptions, toComparable } from '../../../ingest/works/compare.ts';

@@ -4,7 +4,7 @@
  */
 import type { SourceRecord } from '../../../ingest/evidence.ts';
 import { resolveLines } from '../../../ingest/pipeline/resolve-lines.ts';
-import { readReferenceLines } from '../../../ingest/read/reference-lines.ts';
+import { readReferenceLines } from '../../../ingest/read/text/reference-lines.ts';
 import { bibliographyOf } from '../../../ingest/sources/bibliography/bibliography-source.ts';
 import { compareAuthors, toSurnames } from '../../../ingest/works/surnames.ts';
 import { chanceOf } from '../../standin/seeded.ts';

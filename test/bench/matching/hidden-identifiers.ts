@@ -9,9 +9,9 @@ import { type Identifiers, identifierKeys, idSchemes } from '../../../graph/mode
 import { authorNames, type SourceRecord } from '../../../ingest/evidence.ts';
 import { sourceCandidates } from '../../../ingest/pipeline/resolve/candidates.ts';
 import { resolveMention } from '../../../ingest/pipeline/resolve/resolve-mention.ts';
-import { decodeText } from '../../../ingest/read/decode-text.ts';
+import { decodeText } from '../../../ingest/read/entry/decode-text.ts';
+import type { PaperMention } from '../../../ingest/read/entry/read-item.ts';
 import { linkIdentifiers } from '../../../ingest/read/links/link-identifiers.ts';
-import type { PaperMention } from '../../../ingest/read/read-item.ts';
 import { readListText } from '../../../ingest/read/read-list-text.ts';
 import { type BibliographySource, bibliographyOf } from '../../../ingest/sources/bibliography/bibliography-source.ts';
 import { compareAuthors, toSurnames } from '../../../ingest/works/surnames.ts';

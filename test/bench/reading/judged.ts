@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
-import { decodeText } from '../../../ingest/read/decode-text.ts';
-import type { ReadItem } from '../../../ingest/read/read-item.ts';
+import { decodeText } from '../../../ingest/read/entry/decode-text.ts';
+import type { ReadItem } from '../../../ingest/read/entry/read-item.ts';
 import { readListText } from '../../../ingest/read/read-list-text.ts';
 import { compare, count, newTally, type Tally } from './score.ts';
 

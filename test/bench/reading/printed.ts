@@ -1,6 +1,6 @@
 /** Citations printed in many styles, read as lines of `resolve` or as items of a Markdown list. */
-import { readMarkdownList } from '../../../ingest/read/markdown.ts';
-import { readReferenceLines } from '../../../ingest/read/reference-lines.ts';
+import { readMarkdownList } from '../../../ingest/read/markdown/markdown.ts';
+import { readReferenceLines } from '../../../ingest/read/text/reference-lines.ts';
 import { compare, count, newTally, type Tally } from './score.ts';
 import { type PrintedWork, type Style, styles } from './styles.ts';
 import { damaged, printedWorks, seeded, withNoise } from './works.ts';

@@ -1,7 +1,7 @@
 /** Whether a reading says what a citation says. */
 import { fold } from '../../../graph/model/folding.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
-import type { PaperMention } from '../../../ingest/read/read-item.ts';
+import type { PaperMention } from '../../../ingest/read/entry/read-item.ts';
 
 export const fields = ['title', 'authors', 'year', 'identifiers', 'kind'] as const;
 export type Field = (typeof fields)[number];

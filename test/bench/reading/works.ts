@@ -1,7 +1,7 @@
 /** Records to print citations from: entries of real bibliographies, some with the surnames that parsers stumble over. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeText } from '../../../ingest/read/decode-text.ts';
+import { decodeText } from '../../../ingest/read/entry/decode-text.ts';
 import { readListText } from '../../../ingest/read/read-list-text.ts';
 import type { Person, PrintedWork } from './styles.ts';
 

@@ -1,6 +1,6 @@
 /** Measures clustering: cost, quality, whether clusters hang together and whether a seed gives the same bits again. */
-import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import { type Clustering, leiden } from '../../../graph/lineage/leiden.ts';
+import type { CitationGraph } from '../../../graph/lineage/arrays/citation-graph.ts';
+import { type Clustering, leiden } from '../../../graph/lineage/clusters/leiden.ts';
 import { mean } from '../measure.ts';
 import type { Recorder } from './recorder.ts';
 

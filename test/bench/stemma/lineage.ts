@@ -1,15 +1,15 @@
 /** Measures what only lineage asks: main paths, criticality, essential citations. */
 
-import { buildGraph } from '../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import { criticalPapers } from '../../../graph/lineage/criticality.ts';
-import { heaviestCitations } from '../../../graph/lineage/heaviest-citations.ts';
-import { type LineageDag, lineageAmong, lineageDag } from '../../../graph/lineage/lineage-dag.ts';
-import { keyRoutes } from '../../../graph/lineage/main-path.ts';
-import { tieTolerance } from '../../../graph/lineage/scaled-numbers.ts';
-import { transitiveReduction } from '../../../graph/lineage/transitive-reduction.ts';
-import { traverse } from '../../../graph/lineage/traversal.ts';
-import { rowLength, rowOf } from '../../../graph/lineage/walk-rows.ts';
+import type { CitationGraph } from '../../../graph/lineage/arrays/citation-graph.ts';
+import { type LineageDag, lineageAmong, lineageDag } from '../../../graph/lineage/arrays/lineage-dag.ts';
+import { rowLength, rowOf } from '../../../graph/lineage/arrays/walk-rows.ts';
+import { buildGraph } from '../../../graph/lineage/loading/build-graph.ts';
+import { criticalPapers } from '../../../graph/lineage/main-path/criticality.ts';
+import { heaviestCitations } from '../../../graph/lineage/main-path/heaviest-citations.ts';
+import { keyRoutes } from '../../../graph/lineage/main-path/main-path.ts';
+import { tieTolerance } from '../../../graph/lineage/main-path/scaled-numbers.ts';
+import { transitiveReduction } from '../../../graph/lineage/paths/transitive-reduction.ts';
+import { traverse } from '../../../graph/lineage/paths/traversal.ts';
 import { countsOf } from '../../support/search-paths.ts';
 import type { Recorder } from './recorder.ts';
 

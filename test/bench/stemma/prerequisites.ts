@@ -1,9 +1,9 @@
 /** Measures what to read before a paper, with the reasons: a question that touches more of the graph than it shows. */
-import { collectedFacts, toFacts } from '../../../graph/engine/load-facts.ts';
-import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
-import type { PaperFacts } from '../../../graph/lineage/paper-facts.ts';
-import { explain } from '../../../graph/lineage/prerequisites-why.ts';
-import { beforePaper } from '../../../graph/lineage/study-choice.ts';
+import { collectedFacts, toFacts } from '../../../graph/engine/memory/load-facts.ts';
+import type { CitationGraph } from '../../../graph/lineage/arrays/citation-graph.ts';
+import type { PaperFacts } from '../../../graph/lineage/facts/paper-facts.ts';
+import { explain } from '../../../graph/lineage/study/prerequisites-why.ts';
+import { beforePaper } from '../../../graph/lineage/study/study-choice.ts';
 import { randomNumbers } from '../data/copying-model.ts';
 import { quantile, wallMsOf } from '../measure.ts';
 import type { Recorder } from './recorder.ts';

@@ -1,5 +1,5 @@
 /** Owns what our own measurements share: the graph, the questions, how often to run, and what was found. */
-import type { CitationGraph } from '../../../graph/lineage/citation-graph.ts';
+import type { CitationGraph } from '../../../graph/lineage/arrays/citation-graph.ts';
 import type { Questions } from '../data/datasets.ts';
 import type { Operation } from '../engine-report.ts';
 import { timeRuns } from '../measure.ts';

@@ -1,7 +1,7 @@
-import { distance } from '../../../graph/lineage/shortest-paths.ts';
-import { stronglyConnected } from '../../../graph/lineage/strongly-connected.ts';
-import { traverse } from '../../../graph/lineage/traversal.ts';
-import { walkRows } from '../../../graph/lineage/walk-rows.ts';
+import { walkRows } from '../../../graph/lineage/arrays/walk-rows.ts';
+import { stronglyConnected } from '../../../graph/lineage/loading/strongly-connected.ts';
+import { distance } from '../../../graph/lineage/paths/shortest-paths.ts';
+import { traverse } from '../../../graph/lineage/paths/traversal.ts';
 import { randomNumbers } from '../data/copying-model.ts';
 import { quantile, wallMsOf } from '../measure.ts';
 import type { Recorder } from './recorder.ts';

@@ -8,7 +8,8 @@ import { isStale } from '../../../cli/build-if-stale.mjs';
 async function folderWith(files: Readonly<Record<string, number>>): Promise<string> {
   const root = await mkdtemp(join(tmpdir(), 'stemma-stale-'));
   onTestFinished(() => rm(root, { recursive: true, force: true }));
-  for (const folder of ['graph', 'ingest', 'server', 'cli', 'data', 'docs', 'web']) await mkdir(join(root, folder));
+  for (const folder of ['graph', 'ingest', 'app', 'server', 'cli', 'data', 'docs', 'web'])
+    await mkdir(join(root, folder));
   for (const [name, second] of Object.entries(files)) {
     await mkdir(dirname(join(root, name)), { recursive: true });
     await writeFile(join(root, name), '');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { printable } from '../../../cli/printable.ts';
+import { printable } from '../../../app/printable.ts';
 
 describe('text for a terminal', () => {
   it.each([

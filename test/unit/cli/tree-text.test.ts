@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { describeReasons } from '../../../cli/reasons.ts';
-import { drawOutline, drawTree } from '../../../cli/tree-text.ts';
+import { describeReasons } from '../../../cli/text/reasons.ts';
+import { drawOutline, drawTree } from '../../../cli/text/tree-text.ts';
 import type { Paper, StemmaAnswer } from '../../../graph/index.ts';
 
 function paper(id: string, title: string, year: number | null, shortName?: string): Paper {

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { waitForNeo4j } from '../../../cli/wait-for-neo4j.ts';
+import { waitForNeo4j } from '../../../app/wait-for-neo4j.ts';
 
 it('waits until the server of the graph listens, and not at all for a file', async () => {
   await waitForNeo4j({ store: null });

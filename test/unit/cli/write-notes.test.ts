@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { writeNotes } from '../../../cli/write-notes.ts';
+import { writeNotes } from '../../../cli/run/write-notes.ts';
 import { temporaryFolder } from '../../support/temporary-store.ts';
 
 const plan = (week: number) =>

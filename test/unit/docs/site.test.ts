@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { createProgram } from '../../../cli/program.ts';
+import { createProgram } from '../../../cli/program/program.ts';
 import { allPages } from '../../../docs/site/contents.ts';
 import { renderMarkdown } from '../../../docs/site/markdown.ts';
 import { allRoutes } from '../../../server/routes/all-routes.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { paceOf } from '../../../cli/progress.ts';
+import { paceOf } from '../../../cli/text/progress.ts';
 import { type IngestEvent, withPace, withRequests } from '../../../ingest/progress.ts';
 import { smallBibliography } from '../../support/small-bibliography.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drawOutline, drawTree } from '../../../cli/tree-text.ts';
+import { drawOutline, drawTree } from '../../../cli/text/tree-text.ts';
 import { paperDetails } from '../../../graph/answers/paper.ts';
 import { exportPapers } from '../../../graph/export/export-papers.ts';
 import { openEngine } from '../../../graph/index.ts';

@@ -2,8 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { loadEnvironmentFile, readConfig } from '../../../app/config.ts';
 import { isStemmaError } from '../../../graph/index.ts';
-import { loadEnvironmentFile, readConfig } from '../../../server/config.ts';
 
 function problemsOf(env: Record<string, string>): string {
   try {

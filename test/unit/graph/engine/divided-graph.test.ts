@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { dividedGraph, mostDivided } from '../../../../graph/engine/divided-graph.ts';
-import { collectedFacts, toFacts } from '../../../../graph/engine/load-facts.ts';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
+import { collectedFacts, toFacts } from '../../../../graph/engine/memory/load-facts.ts';
+import { dividedGraph, mostDivided } from '../../../../graph/engine/queries/clusters/divided-graph.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
 import { randomNumbers } from '../../../bench/data/copying-model.ts';
 
 it('finds the subjects that were planted in a whole field, also for papers that nobody cites', () => {

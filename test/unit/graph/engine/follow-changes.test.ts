@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { followChanges } from '../../../../graph/engine/follow-changes.ts';
-import { readHeldGraph } from '../../../../graph/engine/held-graph.ts';
+import { followChanges } from '../../../../graph/engine/memory/follow-changes.ts';
+import { readHeldGraph } from '../../../../graph/engine/memory/held-graph.ts';
 import type { Citation } from '../../../../graph/model/citation.ts';
 import type { StoredPaper } from '../../../../graph/model/paper.ts';
 import type { GraphChanges, GraphStore } from '../../../../graph/store/graph-store.ts';

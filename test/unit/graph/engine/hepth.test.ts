@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Engine, openEngine } from '../../../../graph/index.ts';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { traverse } from '../../../../graph/lineage/traversal.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { traverse } from '../../../../graph/lineage/paths/traversal.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { networkRows, readHepth, readOracle } from '../../../support/hepth.ts';
 import { storedPaper, storeWith } from './small-graph.ts';

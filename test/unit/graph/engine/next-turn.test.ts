@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextTurn } from '../../../../graph/engine/next-turn.ts';
+import { nextTurn } from '../../../../graph/engine/memory/next-turn.ts';
 
 it('pieces of work that wait together go on in different turns of the event loop, so that requests come between them', async () => {
   let turn = 0;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rankSearch } from '../../../../graph/engine/rank-search.ts';
+import { rankSearch } from '../../../../graph/engine/names/rank-search.ts';
 import type { CountedPaper } from '../../../../graph/index.ts';
 import { openEngine, searchWords } from '../../../../graph/index.ts';
 import { parliament, smallGraph, spanner, storedPaper, storeWith } from './small-graph.ts';

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeSnapshot, openSnapshot } from '../../../../graph/engine/snapshot-bytes.ts';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
+import { encodeSnapshot, openSnapshot } from '../../../../graph/engine/memory/snapshot-bytes.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { draw, mutualCitation, randomDrawing } from '../../../support/graphs.ts';
 import { networkRows, readHepth } from '../../../support/hepth.ts';

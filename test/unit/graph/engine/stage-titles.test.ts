@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stageTitles } from '../../../../graph/engine/stage-titles.ts';
+import { stageTitles } from '../../../../graph/engine/queries/study/stage-titles.ts';
 import { draw, nameIndexOf } from '../../../support/graphs.ts';
 
 const questions = { consensus: ['How do machines agree?'], storage: ['Where do data lie?'] };

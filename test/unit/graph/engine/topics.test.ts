@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openEngine } from '../../../../graph/engine/open-engine.ts';
-import { mostOfTopic } from '../../../../graph/lineage/carried-topic.ts';
+import { mostOfTopic } from '../../../../graph/lineage/similarity/carried-topic.ts';
 import { sayQuestion } from '../../../../graph/questions/say-question.ts';
 import { storedPaper, storeWith } from './small-graph.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { VersionCache } from '../../../../graph/engine/version-cache.ts';
+import { VersionCache } from '../../../../graph/engine/memory/version-cache.ts';
 
 function counted() {
   let made = 0;

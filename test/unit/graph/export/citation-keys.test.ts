@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { citationKeys, type KeyParts } from '../../../../graph/export/citation-keys.ts';
-import { parseName } from '../../../../graph/export/names.ts';
+import { parseName } from '../../../../graph/names/name-parts.ts';
 
 function paper(id: string, author: string | null, year: number | null, title: string): KeyParts {
   return { id, year, title, firstAuthor: author === null ? undefined : (parseName(author) ?? undefined) };

@@ -4,7 +4,7 @@ import type { ExportFormat } from '../../../../graph/export/export-formats.ts';
 import { exportPapers } from '../../../../graph/export/export-papers.ts';
 import { plainLine } from '../../../../graph/export/latex.ts';
 import type { PaperType, StoredPaper } from '../../../../graph/index.ts';
-import type { BibliographicRecord } from '../../../../ingest/read/read-item.ts';
+import type { BibliographicRecord } from '../../../../ingest/read/entry/read-item.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';
 import { storedPaper } from './sample-papers.ts';
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { type CitationGraph, paperFlags, unknownYear } from '../../../../graph/lineage/citation-graph.ts';
-import type { PaperRow } from '../../../../graph/lineage/collect-topology.ts';
-import { rowOf, walkRows } from '../../../../graph/lineage/walk-rows.ts';
+import { type CitationGraph, paperFlags, unknownYear } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { rowOf, walkRows } from '../../../../graph/lineage/arrays/walk-rows.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import type { PaperRow } from '../../../../graph/lineage/loading/collect-topology.ts';
 import { isStemmaError } from '../../../../graph/model/errors.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clusterLabels, termsOf } from '../../../../graph/lineage/cluster-labels.ts';
+import { clusterLabels, termsOf } from '../../../../graph/lineage/clusters/cluster-labels.ts';
 import { draw } from '../../../support/graphs.ts';
 
 /** Clusters of titles; each paper cites the first of its cluster. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { corridor } from '../../../../graph/lineage/corridor.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { corridor } from '../../../../graph/lineage/paths/corridor.ts';
 import { randomNumbers } from '../../../bench/data/copying-model.ts';
 import { papersBetween } from '../../../support/search-paths.ts';
 

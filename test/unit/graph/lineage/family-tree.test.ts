@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { CitationStrength } from '../../../../graph/lineage/citation-strength.ts';
-import { Descent } from '../../../../graph/lineage/descent.ts';
-import { familyTree } from '../../../../graph/lineage/family-tree.ts';
-import { cutTree } from '../../../../graph/lineage/family-tree-cut.ts';
-import { stemmaRows } from '../../../../graph/lineage/stemma-rows.ts';
-import { titleWords } from '../../../../graph/lineage/title-words.ts';
-import { traverse } from '../../../../graph/lineage/traversal.ts';
+import { stemmaRows } from '../../../../graph/layout/stemma-rows.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { Descent } from '../../../../graph/lineage/descent/descent.ts';
+import { familyTree } from '../../../../graph/lineage/descent/family-tree.ts';
+import { cutTree } from '../../../../graph/lineage/descent/family-tree-cut.ts';
+import { CitationStrength } from '../../../../graph/lineage/facts/citation-strength.ts';
+import { titleWords } from '../../../../graph/lineage/facts/title-words.ts';
+import { traverse } from '../../../../graph/lineage/paths/traversal.ts';
 import { type Drawing, draw, numberOf, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 
 const bothWays = fc.constantFrom('descendants' as const, 'ancestors' as const);

@@ -6,20 +6,20 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withChains } from '../../../../graph/lineage/between.ts';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { connectors } from '../../../../graph/lineage/connectors.ts';
-import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
-import { lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { globalMainPath } from '../../../../graph/lineage/main-path.ts';
-import { kShortestPaths, longestPath } from '../../../../graph/lineage/ranked-paths.ts';
-import { log10Of, ratio } from '../../../../graph/lineage/scaled-numbers.ts';
-import { searchPathMethods, searchPathWeight } from '../../../../graph/lineage/search-path-count.ts';
-import { shortestPaths } from '../../../../graph/lineage/shortest-paths.ts';
-import { stronglyConnected } from '../../../../graph/lineage/strongly-connected.ts';
-import { transitiveReduction } from '../../../../graph/lineage/transitive-reduction.ts';
-import { traverse } from '../../../../graph/lineage/traversal.ts';
-import { rowOf, rowStart, walkRows } from '../../../../graph/lineage/walk-rows.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { lineageDag } from '../../../../graph/lineage/arrays/lineage-dag.ts';
+import { rowOf, rowStart, walkRows } from '../../../../graph/lineage/arrays/walk-rows.ts';
+import { stronglyConnected } from '../../../../graph/lineage/loading/strongly-connected.ts';
+import { criticalPapers } from '../../../../graph/lineage/main-path/criticality.ts';
+import { globalMainPath } from '../../../../graph/lineage/main-path/main-path.ts';
+import { log10Of, ratio } from '../../../../graph/lineage/main-path/scaled-numbers.ts';
+import { searchPathMethods, searchPathWeight } from '../../../../graph/lineage/main-path/search-path-count.ts';
+import { withChains } from '../../../../graph/lineage/paths/between.ts';
+import { connectors } from '../../../../graph/lineage/paths/connectors.ts';
+import { kShortestPaths, longestPath } from '../../../../graph/lineage/paths/ranked-paths.ts';
+import { shortestPaths } from '../../../../graph/lineage/paths/shortest-paths.ts';
+import { transitiveReduction } from '../../../../graph/lineage/paths/transitive-reduction.ts';
+import { traverse } from '../../../../graph/lineage/paths/traversal.ts';
 import { type Drawing, draw, randomDrawing } from '../../../support/graphs.ts';
 import { countsOf, papersBetween, pathWeight } from '../../../support/search-paths.ts';
 

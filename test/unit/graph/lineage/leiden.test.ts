@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { adjustedRandIndex, clusterStability } from '../../../../graph/lineage/cluster-stability.ts';
-import { type Clustering, leiden } from '../../../../graph/lineage/leiden.ts';
-import { Xorshift32 } from '../../../../graph/lineage/leiden-random.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { adjustedRandIndex, clusterStability } from '../../../../graph/lineage/clusters/cluster-stability.ts';
+import { type Clustering, leiden } from '../../../../graph/lineage/clusters/leiden.ts';
+import { Xorshift32 } from '../../../../graph/lineage/clusters/leiden-random.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { type Drawing, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { networkRows, readHepth } from '../../../support/hepth.ts';

@@ -1,11 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { criticalPapers } from '../../../../graph/lineage/criticality.ts';
-import { citationsAmong, type LineageDag, lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { log10Of } from '../../../../graph/lineage/scaled-numbers.ts';
-import { transitiveReduction } from '../../../../graph/lineage/transitive-reduction.ts';
-import { rowLength, rowOf, rowStart } from '../../../../graph/lineage/walk-rows.ts';
+import {
+  citationsAmong,
+  type LineageDag,
+  lineageAmong,
+  lineageDag,
+} from '../../../../graph/lineage/arrays/lineage-dag.ts';
+import { rowLength, rowOf, rowStart } from '../../../../graph/lineage/arrays/walk-rows.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { criticalPapers } from '../../../../graph/lineage/main-path/criticality.ts';
+import { log10Of } from '../../../../graph/lineage/main-path/scaled-numbers.ts';
+import { transitiveReduction } from '../../../../graph/lineage/paths/transitive-reduction.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { chain, condense, diamond, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { garfieldNames, networkRows, readGarfield, readHepth, readOracle } from '../../../support/hepth.ts';

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { heaviestCitations } from '../../../../graph/lineage/heaviest-citations.ts';
-import { type LineageDag, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { globalMainPath, keyRoutes } from '../../../../graph/lineage/main-path.ts';
-import { log10Of, ratio, type ScaledNumber, scaledAt } from '../../../../graph/lineage/scaled-numbers.ts';
+import { type LineageDag, lineageDag } from '../../../../graph/lineage/arrays/lineage-dag.ts';
+import { rowOf } from '../../../../graph/lineage/arrays/walk-rows.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { heaviestCitations } from '../../../../graph/lineage/main-path/heaviest-citations.ts';
+import { globalMainPath, keyRoutes } from '../../../../graph/lineage/main-path/main-path.ts';
+import { log10Of, ratio, type ScaledNumber, scaledAt } from '../../../../graph/lineage/main-path/scaled-numbers.ts';
 import {
   type SearchPathMethod,
   searchPathMethods,
   searchPathWeight,
-} from '../../../../graph/lineage/search-path-count.ts';
-import { rowOf } from '../../../../graph/lineage/walk-rows.ts';
+} from '../../../../graph/lineage/main-path/search-path-count.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { diamond, draw, randomDrawing } from '../../../support/graphs.ts';
 import { networkRows, readHepth, readOracle, readPajekArcs } from '../../../support/hepth.ts';

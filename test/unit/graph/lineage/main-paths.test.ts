@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { withChains } from '../../../../graph/lineage/between.ts';
-import { lineageAmong, lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { mainPaths } from '../../../../graph/lineage/main-paths.ts';
-import { longestPath } from '../../../../graph/lineage/ranked-paths.ts';
-import type { Collection, SearchPathMethod } from '../../../../graph/lineage/search-path-count.ts';
-import { atOnce } from '../../../../graph/lineage/steps.ts';
+import { lineageAmong, lineageDag } from '../../../../graph/lineage/arrays/lineage-dag.ts';
+import { atOnce } from '../../../../graph/lineage/arrays/steps.ts';
+import { mainPaths } from '../../../../graph/lineage/main-path/main-paths.ts';
+import type { Collection, SearchPathMethod } from '../../../../graph/lineage/main-path/search-path-count.ts';
+import { withChains } from '../../../../graph/lineage/paths/between.ts';
+import { longestPath } from '../../../../graph/lineage/paths/ranked-paths.ts';
 import { chain, diamond, draw, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { papersBetween } from '../../../support/search-paths.ts';
 

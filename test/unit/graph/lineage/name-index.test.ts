@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { findName, nameKey, namesNear, namesOfPaper, papersOfName } from '../../../../graph/lineage/name-index.ts';
+import {
+  findName,
+  nameKey,
+  namesNear,
+  namesOfPaper,
+  papersOfName,
+} from '../../../../graph/lineage/facts/name-index.ts';
 import { typingErrors } from '../../../../graph/questions/spelling.ts';
 import { nameIndexOf } from '../../../support/graphs.ts';
 

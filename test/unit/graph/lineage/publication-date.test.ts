@@ -1,7 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { unknownYear } from '../../../../graph/lineage/citation-graph.ts';
-import { datePrecision, dateSpan, dayNumber, readPublicationDate } from '../../../../graph/lineage/publication-date.ts';
+import { unknownYear } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import {
+  datePrecision,
+  dateSpan,
+  dayNumber,
+  readPublicationDate,
+} from '../../../../graph/lineage/loading/publication-date.ts';
 
 describe('publication dates', () => {
   it('count days as the Gregorian calendar does', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareByScore, topPapers } from '../../../../graph/lineage/ranked-papers.ts';
+import { compareByScore, topPapers } from '../../../../graph/lineage/arrays/ranked-papers.ts';
 import { draw } from '../../../support/graphs.ts';
 
 describe('topPapers', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { leiden } from '../../../../graph/lineage/leiden.ts';
-import { similarPapers } from '../../../../graph/lineage/similar-papers.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { leiden } from '../../../../graph/lineage/clusters/leiden.ts';
+import { similarPapers } from '../../../../graph/lineage/similarity/similar-papers.ts';
 import { type Drawing, draw, numberOf, randomDrawing } from '../../../support/graphs.ts';
 import { coCitedPapers, coupledPapers } from '../../../support/overlap-rankings.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { countRoutes } from '../../../../graph/lineage/route-flow.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { countRoutes } from '../../../../graph/lineage/paths/route-flow.ts';
 import { draw, numberOf, referenceSets } from '../../../support/graphs.ts';
 
 /** Menger: as many routes as papers that must be removed to cut all ways, plus the direct citations. */

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { unknownYear } from '../../../../graph/lineage/citation-graph.ts';
-import { shownPapers } from '../../../../graph/lineage/shown-papers.ts';
-import { traverse } from '../../../../graph/lineage/traversal.ts';
+import { unknownYear } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { shownPapers } from '../../../../graph/lineage/paths/shown-papers.ts';
+import { traverse } from '../../../../graph/lineage/paths/traversal.ts';
 import { draw, randomDrawing } from '../../../support/graphs.ts';
 
 const drawing = {

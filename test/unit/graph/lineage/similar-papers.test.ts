@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { similarity, similarPapers } from '../../../../graph/lineage/similar-papers.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { similarity, similarPapers } from '../../../../graph/lineage/similarity/similar-papers.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { draw, numberOf, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { networkRows, readHepth, readOracle } from '../../../support/hepth.ts';

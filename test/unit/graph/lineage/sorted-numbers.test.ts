@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { commonCount, firstCommon, lowerBound } from '../../../../graph/lineage/sorted-numbers.ts';
+import { commonCount, firstCommon, lowerBound } from '../../../../graph/lineage/arrays/sorted-numbers.ts';
 
 const number = fc.oneof(fc.nat(150), fc.integer({ min: 2 ** 31 - 4, max: 2 ** 31 - 1 }));
 const sorted = fc

@@ -6,7 +6,7 @@ import {
   type StemmaTree,
   stemmaRows,
   textSpacing,
-} from '../../../../graph/lineage/stemma-rows.ts';
+} from '../../../../graph/layout/stemma-rows.ts';
 
 /** Random trees: each paper hangs from one before it, in the same year or some years further; some without a year. */
 const randomTree = (maxPapers: number): fc.Arbitrary<StemmaTree> =>

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { StringTable, stringList } from '../../../../graph/lineage/string-table.ts';
+import { StringTable, stringList } from '../../../../graph/lineage/arrays/string-table.ts';
 
 const text = fc.oneof(
   fc.stringMatching(/^[ab]{0,4}$/),

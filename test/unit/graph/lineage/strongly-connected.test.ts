@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { lineageDag } from '../../../../graph/lineage/lineage-dag.ts';
-import { mutualGroups, stronglyConnected } from '../../../../graph/lineage/strongly-connected.ts';
-import { asWalkRows, walkRows } from '../../../../graph/lineage/walk-rows.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { lineageDag } from '../../../../graph/lineage/arrays/lineage-dag.ts';
+import { asWalkRows, walkRows } from '../../../../graph/lineage/arrays/walk-rows.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { mutualGroups, stronglyConnected } from '../../../../graph/lineage/loading/strongly-connected.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 import { condense, draw, mutualCitation, randomDrawing, referenceSets } from '../../../support/graphs.ts';
 import { garfieldNames, networkRows, readGarfield, readHepth, readOracle } from '../../../support/hepth.ts';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { CitationStrength } from '../../../../graph/lineage/citation-strength.ts';
-import type { PaperFacts } from '../../../../graph/lineage/paper-facts.ts';
-import { planTree } from '../../../../graph/lineage/plan-tree.ts';
-import { readingNeed } from '../../../../graph/lineage/reading-need.ts';
-import { beforePaper, ofTopic, type StudyOptions } from '../../../../graph/lineage/study-choice.ts';
-import { studyHours, studyOrder, studyStages } from '../../../../graph/lineage/study-order.ts';
-import { affordable, studyWeeks } from '../../../../graph/lineage/study-weeks.ts';
-import { titleWords, wordIndex } from '../../../../graph/lineage/title-words.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { CitationStrength } from '../../../../graph/lineage/facts/citation-strength.ts';
+import type { PaperFacts } from '../../../../graph/lineage/facts/paper-facts.ts';
+import { titleWords, wordIndex } from '../../../../graph/lineage/facts/title-words.ts';
+import { planTree } from '../../../../graph/lineage/study/plan-tree.ts';
+import { readingNeed } from '../../../../graph/lineage/study/reading-need.ts';
+import { beforePaper, ofTopic, type StudyOptions } from '../../../../graph/lineage/study/study-choice.ts';
+import { studyHours, studyOrder, studyStages } from '../../../../graph/lineage/study/study-order.ts';
+import { affordable, studyWeeks } from '../../../../graph/lineage/study/study-weeks.ts';
 import type { ReaderNotes } from '../../../../graph/model/paper.ts';
 import { type Drawing, draw, nameIndexOf, numberOf } from '../../../support/graphs.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import { subjectsAmong } from '../../../../graph/lineage/subjects.ts';
-import { titleWords } from '../../../../graph/lineage/title-words.ts';
+import { subjectsAmong } from '../../../../graph/lineage/clusters/subjects.ts';
+import { titleWords } from '../../../../graph/lineage/facts/title-words.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
 import { nameIndexOf } from '../../../support/graphs.ts';
 
 /** `groups` rings of `size` papers, each citing the two before it, and one citation from each group to the next. */

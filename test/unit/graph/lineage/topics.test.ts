@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { completeList } from '../../../../graph/lineage/complete-list.ts';
-import { similarToSeveral } from '../../../../graph/lineage/similar-to-several.ts';
-import { stem, titleWords, wordIndex } from '../../../../graph/lineage/title-words.ts';
-import { topicFromWords } from '../../../../graph/lineage/topic-from-words.ts';
+import { stem, titleWords, wordIndex } from '../../../../graph/lineage/facts/title-words.ts';
+import { completeList } from '../../../../graph/lineage/similarity/complete-list.ts';
+import { similarToSeveral } from '../../../../graph/lineage/similarity/similar-to-several.ts';
+import { topicFromWords } from '../../../../graph/lineage/similarity/topic-from-words.ts';
 import { draw, numberOf } from '../../../support/graphs.ts';
 
 /** Two groups that share no citation; the seminal paper of the first does not have its word in its title. */

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { buildGraph } from '../../../../graph/lineage/build-graph.ts';
-import type { CitationGraph } from '../../../../graph/lineage/citation-graph.ts';
-import { traverse } from '../../../../graph/lineage/traversal.ts';
+import type { CitationGraph } from '../../../../graph/lineage/arrays/citation-graph.ts';
+import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { traverse } from '../../../../graph/lineage/paths/traversal.ts';
 import type { LineageDirection } from '../../../../graph/model/citation.ts';
 import { isStemmaError } from '../../../../graph/model/errors.ts';
 import { describeCorpus } from '../../../support/corpus.ts';

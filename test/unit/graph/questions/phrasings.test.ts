@@ -1,7 +1,7 @@
 /** The tables of phrasings beside this file, read with the names of the bundled papers. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readBundledSystems } from '../../../../cli/session.ts';
+import { readBundledSystems } from '../../../../app/session.ts';
 import { type Engine, openEngine, type Question } from '../../../../graph/index.ts';
 import { sayQuestion } from '../../../../graph/questions/say-question.ts';
 import type { Understanding } from '../../../../graph/questions/understand.ts';

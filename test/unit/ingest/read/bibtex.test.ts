@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readBibtexList } from '../../../../ingest/read/bibtex.ts';
-import { decodeText } from '../../../../ingest/read/decode-text.ts';
-import type { ReadItem } from '../../../../ingest/read/read-item.ts';
+import { readBibtexList } from '../../../../ingest/read/bibtex/bibtex.ts';
+import { decodeText } from '../../../../ingest/read/entry/decode-text.ts';
+import type { ReadItem } from '../../../../ingest/read/entry/read-item.ts';
 
 const fixture = readFileSync(new URL('../../../fixtures/bib/messy.bib', import.meta.url), 'utf8');
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readCslJsonList } from '../../../../ingest/read/csl-json.ts';
+import { readCslJsonList } from '../../../../ingest/read/csl-json/csl-json.ts';
 
 const read = (value: unknown) =>
   readCslJsonList(typeof value === 'string' ? value : JSON.stringify(value, null, 2), { name: 'x.json' });

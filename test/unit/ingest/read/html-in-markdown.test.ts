@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readMarkdownList } from '../../../../ingest/read/markdown.ts';
+import { readMarkdownList } from '../../../../ingest/read/markdown/markdown.ts';
 
 const list = `<h1 align="center">Awesome Gossip</h1>
 

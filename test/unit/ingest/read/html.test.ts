@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readHtmlList } from '../../../../ingest/read/html.ts';
+import { readHtmlList } from '../../../../ingest/read/markdown/html.ts';
 
 const read = (html: string) => readHtmlList(html, { name: 'page.html' });
 

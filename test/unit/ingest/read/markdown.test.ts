@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isStemmaError } from '../../../../graph/model/errors.ts';
-import { decodeListBytes } from '../../../../ingest/read/list-text.ts';
-import { readMarkdownList } from '../../../../ingest/read/markdown.ts';
-import type { ReadItem } from '../../../../ingest/read/read-item.ts';
+import { decodeListBytes } from '../../../../ingest/read/entry/list-text.ts';
+import type { ReadItem } from '../../../../ingest/read/entry/read-item.ts';
+import { readMarkdownList } from '../../../../ingest/read/markdown/markdown.ts';
 
 const text = readFileSync(new URL('../../../fixtures/lists/forms.md', import.meta.url), 'utf8');
 const forms = readMarkdownList(text, { name: 'forms.md' });

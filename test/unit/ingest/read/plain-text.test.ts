@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readPlainTextList } from '../../../../ingest/read/plain-text.ts';
+import { readPlainTextList } from '../../../../ingest/read/text/plain-text.ts';
 
 const read = (text: string) => readPlainTextList(text, { name: 'list.txt' });
 const first = (text: string) => read(text).items[0]!;

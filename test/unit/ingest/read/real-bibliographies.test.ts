@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { decodeText } from '../../../../ingest/read/decode-text.ts';
-import type { PaperMention, ReadItem, ReadListResult } from '../../../../ingest/read/read-item.ts';
+import { decodeText } from '../../../../ingest/read/entry/decode-text.ts';
+import type { PaperMention, ReadItem, ReadListResult } from '../../../../ingest/read/entry/read-item.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';
 import { normalizeTitle } from '../../../../ingest/titles.ts';
 import { toSurnames } from '../../../../ingest/works/surnames.ts';

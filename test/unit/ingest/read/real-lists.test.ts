@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { EntryKind } from '../../../../graph/model/reading-list.ts';
-import { readMarkdownList } from '../../../../ingest/read/markdown.ts';
-import type { ReadListResult } from '../../../../ingest/read/read-item.ts';
+import type { ReadListResult } from '../../../../ingest/read/entry/read-item.ts';
+import { readMarkdownList } from '../../../../ingest/read/markdown/markdown.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 
 interface Figures {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readRisList } from '../../../../ingest/read/ris.ts';
+import { readRisList } from '../../../../ingest/read/ris/ris.ts';
 
 const read = (text: string) => readRisList(text, { name: 'x.ris' });
 const mention = (text: string) => read(text).items[0]!.mentions[0];

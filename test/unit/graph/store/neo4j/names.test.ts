@@ -1,8 +1,8 @@
 /** Which printed names are one person, and which one venue. The names are real ones from reference lists. */
 import { describe, expect, it } from 'vitest';
-import { authorKey, isPerson, partsOf } from '../../../../../graph/store/neo4j/author-names.ts';
-import { type Author, authorshipsOf, authorsOf } from '../../../../../graph/store/neo4j/authors.ts';
-import { venueName } from '../../../../../graph/store/neo4j/venue-names.ts';
+import { authorKey, isPerson, partsOf } from '../../../../../graph/names/author-names.ts';
+import { type Author, authorshipsOf, authorsOf } from '../../../../../graph/names/authors.ts';
+import { venueName } from '../../../../../graph/names/venue-names.ts';
 
 /** By names alone: a paper for each. */
 const people = (...names: string[]) =>

@@ -3,7 +3,7 @@ import { bundledBibliographies } from '../../../../../data/index.ts';
 import type { StoredEntry } from '../../../../../graph/model/reading-list.ts';
 import { type CandidateProvider, sourceCandidates } from '../../../../../ingest/pipeline/resolve/candidates.ts';
 import { resolveItems, toEntry } from '../../../../../ingest/pipeline/resolve/resolve-list.ts';
-import { readMarkdownList } from '../../../../../ingest/read/markdown.ts';
+import { readMarkdownList } from '../../../../../ingest/read/markdown/markdown.ts';
 import { openBibliography } from '../../../../../ingest/sources/bibliography/bibliography-source.ts';
 
 let provider: CandidateProvider;

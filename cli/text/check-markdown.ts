@@ -1,0 +1,49 @@
+/** What `stemma check` found, as a comment on a pull request. */
+import type { ListFinding } from '../../ingest/index.ts';
+import type { CheckedFile } from './checked-file.ts';
+import { counted } from './report.ts';
+
+/** GitHub takes comments of 65,536 characters. */
+const mostFindings = 40;
+const longestPatch = 10_000;
+
+export function checkAsMarkdown({ path, findings, since, patch }: CheckedFile): string {
+  const isNew = since === null ? '' : 'new ';
+  const summary = findings.length === 0 ? `nothing ${isNew}found` : counted(findings.length, `${isNew}finding`);
+  const gone = since === null || since.gone.length === 0 ? '' : `, ${since.gone.length} mended`;
+  return [
+    `### ${escaped(path)}: ${summary}${gone}`,
+    '',
+    ...listed(findings),
+    ...(since === null || since.stayed.length === 0
+      ? []
+      : folded(`${counted(since.stayed.length, 'finding')} from before`, listed(since.stayed))),
+    ...(patch === '' || patch.length > longestPatch ? [] : folded('The changes as a patch', fenced(patch))),
+    '',
+  ].join('\n');
+}
+
+function listed(findings: readonly ListFinding[]): string[] {
+  const lines = findings.slice(0, mostFindings).map(({ line, kind, subject, reason, proposal }) => {
+    const place = line === null ? kind : `line ${line}, ${kind}`;
+    return `- **${place}**: ${escaped(`${subject}: ${reason}${proposal === null ? '' : `; ${proposal}`}`)}`;
+  });
+  const more = findings.length - mostFindings;
+  return more > 0 ? [...lines, `- and ${more} more`] : lines;
+}
+
+function folded(title: string, lines: readonly string[]): string[] {
+  return ['', `<details><summary>${title}</summary>`, '', ...lines, '', '</details>'];
+}
+
+/** Longer than any fence inside. */
+function fenced(text: string): string[] {
+  const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
+  const fence = '`'.repeat(longest + 1);
+  return [`${fence}diff`, text.trimEnd(), fence];
+}
+
+/** Nothing in it is markup, and nobody is called: a list may be anybody's. */
+function escaped(text: string): string {
+  return text.replace(/[\\`*_[\]<>|]/g, '\\$&').replace(/[@#](?=\w)/g, '$&\u200b');
+}

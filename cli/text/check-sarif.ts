@@ -1,0 +1,57 @@
+/** Findings as SARIF 2.1.0, which GitHub and other code hosts show beside the lines of a list. */
+
+import { packageVersion } from '../../app/package-version.ts';
+import type { FindingKind, ListFinding } from '../../ingest/index.ts';
+import type { CheckedFile } from './checked-file.ts';
+
+const rules: Readonly<Record<FindingKind, string>> = {
+  retracted: 'The paper was retracted or withdrawn',
+  published: 'The preprint has appeared in a journal or at a conference',
+  'dead-link': 'The link is dead',
+  'moved-link': 'The page has moved',
+  repeated: 'The paper is listed twice',
+  'wrong-year': 'The year is wrong',
+  'misspelt-title': 'The title is misspelt',
+  unresolved: 'The line could not be resolved to a paper',
+  missing: 'The list lacks a paper that many of its papers cite',
+};
+
+const levels = { certain: 'warning', likely: 'warning', open: 'note' } as const;
+
+export function checkAsSarif({ path, findings }: CheckedFile): object {
+  const results = findings.map((finding) => ({
+    ruleId: finding.kind,
+    level: levels[finding.certainty],
+    message: { text: messageOf(finding) },
+    locations: [
+      {
+        physicalLocation: {
+          artifactLocation: { uri: encodeURI(path) },
+          // A result without a line is shown nowhere.
+          region: { startLine: finding.line ?? 1 },
+        },
+      },
+    ],
+    partialFingerprints: { finding: `${finding.kind} ${finding.subject}` },
+  }));
+  return {
+    $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
+    version: '2.1.0',
+    runs: [
+      {
+        tool: {
+          driver: {
+            name: 'Stemma',
+            version: packageVersion(),
+            rules: Object.entries(rules).map(([id, text]) => ({ id, shortDescription: { text } })),
+          },
+        },
+        results,
+      },
+    ],
+  };
+}
+
+function messageOf({ subject, reason, proposal }: ListFinding): string {
+  return `${subject}: ${reason}.${proposal === null ? '' : ` Proposal: ${proposal}.`}`;
+}

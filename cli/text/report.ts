@@ -1,0 +1,78 @@
+/** Describes the result of an ingest in a few lines. */
+
+import { printable } from '../../app/printable.ts';
+import { shorten } from '../../graph/index.ts';
+import type { IngestReport } from '../../ingest/index.ts';
+
+/** How many lines that need the reader are shown before "and n more". */
+const shownEntries = 8;
+
+export function describeReport(report: IngestReport): string {
+  const lines: string[] = [];
+  for (const list of report.lists) {
+    for (const warning of list.warnings) lines.push(`${list.title}: ${warning}`);
+  }
+  lines.push(describeGraph(report));
+  lines.push(...describeLeft(report.left));
+  for (const list of report.lists) lines.push(...describeList(list));
+  return printable(`${lines.join('\n')}\n`);
+}
+
+function describeGraph({ papers, full, citations, changed, graphBehind }: IngestReport): string {
+  const size = `${counted(papers, 'paper')} (${full.toLocaleString('en')} with their own record), ${counted(citations, 'citation')}`;
+  if (graphBehind !== null) return `The library has it; the graph follows later: ${graphBehind}`;
+  const isSame = changed.papers === 0 && changed.citations === 0 && changed.removedPapers === 0;
+  return isSame ? `The graph has not changed: ${size}.` : `The graph now has ${size}.`;
+}
+
+/** Reports what the limits left out. */
+function describeLeft({ references, citations }: IngestReport['left']): string[] {
+  const parts = [
+    references === 0 ? [] : [`${counted(references, 'cited work')} not looked up`],
+    citations === 0 ? [] : [`${counted(citations, 'citing work')} not taken`],
+  ].flat();
+  return parts.length === 0
+    ? []
+    : [
+        `Left out because of the limits, the least related first: ${parts.join(', ')}. Raise them with --limit and --limit-per-paper.`,
+      ];
+}
+
+function describeList(list: IngestReport['lists'][number]): string[] {
+  const { needsYou } = list;
+  const found = `${list.title}: ${list.matched} of ${list.scholarly} papers and books found`;
+  const others =
+    list.notAPaper === 0
+      ? ''
+      : `; ${counted(list.notAPaper, 'other entry', 'other entries')} (courses, talks, blogs …)`;
+  if (needsYou.length === 0) return [`${found}${others}.`];
+  const shown = needsYou
+    .slice(0, shownEntries)
+    .map(
+      ({ line, text, status, evidence }) =>
+        `  line ${line}, ${status}: ${shorten(text, 60)} (${describeRule(evidence.rule)})`,
+    );
+  const more = needsYou.length > shownEntries ? [`  and ${needsYou.length - shownEntries} more`] : [];
+  return [...shown, ...more, `${found}, ${needsYou.length} to settle${others}.`];
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  'nothing-similar': 'no source knows a similar title',
+  'nothing-sure': 'only distantly similar titles are known',
+  'similar-title': 'a similar title is known; is it meant?',
+  'short-name': 'the name means several papers',
+  'no-title': 'the line gives no title',
+  'unknown-identifier': 'no source knows this identifier',
+};
+
+/** A rule's letter, or what it comes to where that can be said in words. */
+export function describeRule(rule: string): string {
+  const notAsked = /^not-asked: (.*)$/.exec(rule)?.[1];
+  if (notAsked !== undefined) return `no title was read in this ${notAsked}`;
+  return reasons[rule] ?? `rule ${rule}`;
+}
+
+/** "1 entry", "1,234 entries". */
+export function counted(number: number, one: string, several = `${one}s`): string {
+  return `${number.toLocaleString('en')} ${number === 1 ? one : several}`;
+}

@@ -1,0 +1,177 @@
+/** Reads what answers know of papers beside who cites whom: titles, authors, notes, and how much each citation matters. */
+import type { CitationGraph } from '../../lineage/arrays/citation-graph.ts';
+import type { CompressedRows } from '../../lineage/arrays/compressed-rows.ts';
+import { growingUint32 } from '../../lineage/arrays/growing-arrays.ts';
+import { CitationStrength, type StrengthArrays } from '../../lineage/facts/citation-strength.ts';
+import type { PaperFacts, PaperNotes } from '../../lineage/facts/paper-facts.ts';
+import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../lineage/facts/title-words.ts';
+import type { Citation } from '../../model/citation.ts';
+import { fold } from '../../model/folding.ts';
+import type { Author, PaperType, StoredPaper } from '../../model/paper.ts';
+import { surname } from '../../model/paper-label.ts';
+import type { GraphStore } from '../../store/graph-store.ts';
+import { type PaperNames, PaperNamesCollector } from './paper-names.ts';
+
+const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset']);
+
+/** What was read, as plain data that can be kept in a file. Papers are numbered as in the graph. */
+export interface KnownPapers {
+  readonly titles: TitleWords;
+  /** The words of titles and of what papers added. */
+  readonly contents: WordIndex;
+  /** What papers added, where somebody says so. */
+  readonly adds: ReadonlyMap<number, string>;
+  readonly explains: ReadonlySet<number>;
+  readonly surveys: ReadonlySet<number>;
+  readonly authors: CompressedRows;
+  readonly notes: ReadonlyMap<number, PaperNotes>;
+  readonly isReadable: Uint8Array;
+  readonly strength: StrengthArrays;
+  readonly names: PaperNames;
+}
+
+/** Of the whole graph. Papers that the arrays do not know yet are passed over: the next question loads both anew. */
+export async function readKnownPapers(store: GraphStore, graph: CitationGraph): Promise<KnownPapers> {
+  const collector = new FactsCollector(graph);
+  for await (const batch of store.allPapers()) collector.addPapers(batch);
+  for await (const batch of store.influences()) collector.addCitations(batch);
+  return collector.finish();
+}
+
+/** Facts of some papers and of the citations among them. */
+export async function factsOf(store: GraphStore, graph: CitationGraph, papers: readonly number[]): Promise<PaperFacts> {
+  const ids = papers.map((paper) => graph.ids.at(paper));
+  const stored = (await store.papers(ids)).values();
+  return toFacts(graph, collectedFacts(graph, stored, await store.citationsAmong(ids)));
+}
+
+export function collectedFacts(
+  graph: CitationGraph,
+  papers: Iterable<StoredPaper>,
+  citations: Iterable<Citation>,
+): KnownPapers {
+  const collector = new FactsCollector(graph);
+  collector.addPapers(papers);
+  collector.addCitations(citations);
+  return collector.finish();
+}
+
+export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
+  return {
+    titles: known.titles,
+    contents: known.contents,
+    explains: known.explains,
+    surveys: known.surveys,
+    authors: known.authors,
+    notes: known.notes,
+    topics: known.names.topics,
+    strength: new CitationStrength(graph, known.strength),
+    isReadable: known.isReadable,
+  };
+}
+
+const explaining = /\b(?:simple|revisited|tutorial|introduction|explained|primer)\b/i;
+const surveying = /\b(?:survey|overview|SoK|state of the art)\b/i;
+const surveyVenue = /\bsurveys\b/i;
+
+class FactsCollector {
+  readonly #ids: CitationGraph['ids'];
+  readonly #titles: (string | null)[];
+  readonly #authors: AuthorNumbers;
+  readonly #notes = new Map<number, PaperNotes>();
+  readonly #adds = new Map<number, string>();
+  readonly #explains = new Set<number>();
+  readonly #surveys = new Set<number>();
+  readonly #names = new PaperNamesCollector();
+  readonly #isReadable: Uint8Array;
+  readonly #strength: CitationStrength;
+
+  constructor(graph: CitationGraph) {
+    this.#ids = graph.ids;
+    this.#titles = new Array<string | null>(graph.paperCount).fill(null);
+    this.#authors = new AuthorNumbers(graph.paperCount);
+    this.#isReadable = new Uint8Array(graph.paperCount);
+    this.#strength = new CitationStrength(graph);
+  }
+
+  addPapers(papers: Iterable<StoredPaper>): void {
+    for (const paper of papers) {
+      const number = this.#ids.numberOf(paper.id);
+      if (number === undefined) continue;
+      this.#titles[number] = [paper.title, ...paper.shortNames].join(' ');
+      if (explaining.test(paper.title)) this.#explains.add(number);
+      if (surveying.test(paper.title) || surveyVenue.test(paper.venue ?? '')) this.#surveys.add(number);
+      this.#authors.add(number, paper.authors);
+      if (paper.notes !== undefined) {
+        const { adds, topics: _, read: __, ...effort } = paper.notes;
+        if (Object.keys(effort).length > 0) this.#notes.set(number, effort);
+        if (adds !== undefined) this.#adds.set(number, adds);
+      }
+      this.#isReadable[number] = isRead(paper) ? 1 : 0;
+      this.#names.add(number, paper);
+    }
+  }
+
+  addCitations(citations: Iterable<Citation>): void {
+    for (const { citing, cited, ...influence } of citations) {
+      if (influence.mentions === undefined && influence.how === undefined) continue;
+      const [newer, older] = [this.#ids.numberOf(citing), this.#ids.numberOf(cited)];
+      if (newer !== undefined && older !== undefined) this.#strength.set(newer, older, influence);
+    }
+  }
+
+  finish(): KnownPapers {
+    const titles = titleWords(this.#titles);
+    return {
+      titles,
+      contents: wordIndex(titles, this.#adds),
+      adds: this.#adds,
+      explains: this.#explains,
+      surveys: this.#surveys,
+      authors: this.#authors.toRows(),
+      notes: this.#notes,
+      isReadable: this.#isReadable,
+      strength: this.#strength.arrays,
+      names: this.#names.finish(this.#titles.length),
+    };
+  }
+}
+
+function isRead({ status, type }: StoredPaper): boolean {
+  return status === 'full' && !notRead.has(type);
+}
+
+/** People by surname and first initial, which is what all sources print. */
+class AuthorNumbers {
+  readonly #ofPaper: (readonly number[] | undefined)[];
+
+  constructor(paperCount: number) {
+    this.#ofPaper = new Array<readonly number[] | undefined>(paperCount);
+  }
+
+  add(paper: number, authors: readonly Author[]): void {
+    const numbers = new Set(authors.flatMap(({ name }) => authorNumber(name)));
+    if (numbers.size > 0) this.#ofPaper[paper] = [...numbers].sort((a, b) => a - b);
+  }
+
+  toRows(): CompressedRows {
+    const targets = growingUint32();
+    const offsets = new Uint32Array(this.#ofPaper.length + 1);
+    for (let paper = 0; paper < this.#ofPaper.length; paper++) {
+      for (const number of this.#ofPaper[paper] ?? []) targets.push(number);
+      offsets[paper + 1] = targets.length;
+    }
+    return { offsets, targets: targets.toArray() };
+  }
+}
+
+/** The same number for the same person in every graph: a hash (FNV-1a), so that no list of all people is needed. */
+function authorNumber(name: string): number | readonly [] {
+  const last = fold(surname(name));
+  const initial = fold(name)[0];
+  if (last === '' || initial === undefined) return [];
+  const key = `${last} ${initial}`;
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
+  return hash >>> 1;
+}

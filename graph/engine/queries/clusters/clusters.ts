@@ -1,0 +1,118 @@
+/** Which subjects the graph falls into, in two levels, with names that people of the field use. */
+
+import type { Cluster, ClustersAnswer, ClustersQuery } from '../../../answers/clusters.ts';
+import { paperFlags } from '../../../lineage/arrays/citation-graph.ts';
+import { identity } from '../../../lineage/arrays/compressed-rows.ts';
+import { clusterLabels } from '../../../lineage/clusters/cluster-labels.ts';
+import type { GraphStore } from '../../../store/graph-store.ts';
+import type { LoadedGraph } from '../../memory/loaded-graph.ts';
+import { completenessOf } from '../../papers/completeness.ts';
+import { NumberedPapers } from '../../papers/numbered-papers.ts';
+import { listedPapers } from '../field.ts';
+import { dividedGraph, mostCitedOf, mostDivided } from './divided-graph.ts';
+import { subjectNames } from './subject-names.ts';
+import { subjectParts, withPapers } from './subject-parts.ts';
+
+/** Named of each subject. */
+const keyPapers = 6;
+/** How many of its most cited papers a subject lists in a large graph. */
+const mostMembers = 500;
+/** The most cited papers of all are named too: a picture of the field needs their subjects. */
+const mostDrawn = 3000;
+
+export async function clustersOf(
+  store: GraphStore,
+  loaded: LoadedGraph,
+  query: ClustersQuery,
+): Promise<ClustersAnswer> {
+  const { graph } = loaded;
+  const facts = await loaded.facts([]);
+  const { best, meanAri, between, rest } = dividedGraph(graph, facts, query);
+  const named = await namedMembers(store, loaded);
+  const everyRecorded = membersOf(loaded, best, false);
+  const [recorded, stubs] = [everyRecorded.map(named), membersOf(loaded, best, true).map(named)];
+  const among = [...recorded, ...stubs].flat().sort((a, b) => a - b);
+  const titles = await titlesOf(store, loaded, among);
+  const labels = clusterLabels(graph, best.clusterOf, best.clusterCount, titles, { papers: keyPapers, among });
+  const shown = Array.from(best.sizes.keys()).filter((number) => best.sizes[number]! >= query.smallest);
+  const unsure = new Set(between);
+  const members = recorded.map((papers, number) => [...papers, ...(query.stubs ? stubs[number]! : [])]);
+  const all = recorded.flat();
+  const termsOf = (number: number) => {
+    if (number === rest) return ['other papers'];
+    const names = subjectNames(facts, recorded[number]!, all);
+    return names.length > 0 ? names : labels[number]!.terms;
+  };
+  const partsOf = new Map(shown.map((number) => [number, subjectParts(loaded, facts, recorded[number]!, titles)]));
+  const papers = await NumberedPapers.fetch(
+    store,
+    loaded,
+    shown.flatMap((number) => [
+      ...labels[number]!.papers,
+      ...partsOf.get(number)!.parts.flatMap(({ keyPapers }) => keyPapers),
+    ]),
+  );
+  const clusters = shown.map(
+    (number): Cluster => ({
+      number,
+      size: best.sizes[number]!,
+      recorded: everyRecorded[number]!.length,
+      terms: termsOf(number),
+      parts: withPapers(partsOf.get(number)!, papers),
+      keyPapers: labels[number]!.papers.map((paper) => papers.paper(paper)),
+      members: papers.ids(members[number]!),
+      between: papers.ids(members[number]!.filter((paper) => unsure.has(paper))),
+    }),
+  );
+  const shownPapers = clusters.reduce((sum, { size }) => sum + size, 0);
+  return {
+    query,
+    quality: best.quality,
+    seed: best.seed,
+    agreement: meanAri,
+    clusters,
+    notShown: { clusters: best.clusterCount - clusters.length, papers: graph.paperCount - shownPapers },
+    completeness: completenessOf(papers.all()),
+  };
+}
+
+/** Chooses which papers of a subject to list: all of them, or in a large graph the most cited and those on reading lists. */
+async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(papers: number[]) => number[]> {
+  if (loaded.graph.paperCount <= mostDivided) return (papers) => papers;
+  const drawn = mostCitedOf(loaded.graph, [...identity(loaded.graph.paperCount)], mostDrawn);
+  const kept = new Set([...drawn, ...(await listedPapers(store, loaded))]);
+  return (papers) => {
+    const cited = new Set(mostCitedOf(loaded.graph, papers, mostMembers));
+    return papers.filter((paper) => cited.has(paper) || kept.has(paper));
+  };
+}
+
+/** By paper number; null for all other papers. */
+async function titlesOf(
+  store: GraphStore,
+  { graph }: LoadedGraph,
+  papers: readonly number[],
+): Promise<(string | null)[]> {
+  const titles = new Array<string | null>(graph.paperCount).fill(null);
+  const atOnce = 2000;
+  for (let start = 0; start < papers.length; start += atOnce) {
+    const part = papers.slice(start, start + atOnce);
+    const stored = await store.papers(part.map((paper) => graph.ids.at(paper)));
+    for (const paper of part) titles[paper] = stored.get(graph.ids.at(paper))?.title ?? null;
+  }
+  return titles;
+}
+
+/** The papers of each subject, oldest first: those with a record of their own, or those known only from citations. */
+function membersOf(
+  { graph }: LoadedGraph,
+  { clusterOf, clusterCount }: { readonly clusterOf: Uint32Array; readonly clusterCount: number },
+  areStubs: boolean,
+): number[][] {
+  const members: number[][] = Array.from({ length: clusterCount }, () => []);
+  for (let paper = 0; paper < graph.paperCount; paper++) {
+    const isStub = (graph.flags[paper]! & paperFlags.stub) !== 0;
+    if (isStub === areStubs) members[clusterOf[paper]!]!.push(paper);
+  }
+  return members;
+}

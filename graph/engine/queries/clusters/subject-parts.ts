@@ -1,0 +1,86 @@
+/** Divides some papers into subjects, and names each as people of the field do. */
+import type { Cluster } from '../../../answers/clusters.ts';
+import { clusterLabels } from '../../../lineage/clusters/cluster-labels.ts';
+import { compareRuns } from '../../../lineage/clusters/cluster-stability.ts';
+import { divide, likenessesAmong } from '../../../lineage/clusters/subjects.ts';
+import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
+import type { LoadedGraph } from '../../memory/loaded-graph.ts';
+import type { NumberedPapers } from '../../papers/numbered-papers.ts';
+import { subjectNames } from './subject-names.ts';
+
+/** Fewer papers are of one piece; more would take long. */
+const divided = { fewest: 20, most: 2000 } as const;
+
+export interface SubjectPart {
+  /** Topics that its papers carry, or else words by which its titles differ from the others. */
+  readonly terms: readonly string[];
+  readonly papers: readonly number[];
+  /** Most cited from within. */
+  readonly keyPapers: readonly number[];
+  /** Papers that other seeds put elsewhere. */
+  readonly between: readonly number[];
+}
+
+export interface SubjectParts {
+  readonly parts: readonly SubjectPart[];
+  readonly quality: number;
+  readonly seed: number;
+  /** Mean adjusted Rand index of the runs. */
+  readonly agreement: number;
+}
+
+export interface PartsOptions {
+  readonly resolution?: number;
+  readonly seed?: number;
+  readonly runs?: number;
+}
+
+/**
+ * Largest first. One part or none: the papers are of one piece.
+ * @param titles by paper number; only those of `papers` count
+ */
+export function subjectParts(
+  { graph }: LoadedGraph,
+  facts: PaperFacts,
+  papers: readonly number[],
+  titles: readonly (string | null)[],
+  { resolution = 1, seed = 1, runs = 1 }: PartsOptions = {},
+): SubjectParts {
+  if (papers.length < divided.fewest || papers.length > divided.most) {
+    return { parts: [], quality: 0, seed, agreement: 1 };
+  }
+  const pairs = likenessesAmong(graph, facts, papers);
+  const { best, meanAri, between } = compareRuns(
+    Array.from({ length: runs }, (_, run) => divide(pairs, { resolution, seed: seed + run })),
+  );
+  const { clusterOf, clusterCount } = best;
+  // What is not divided is in no part.
+  const partOf = new Uint32Array(graph.paperCount).fill(clusterCount);
+  papers.forEach((paper, place) => {
+    partOf[paper] = clusterOf[place]!;
+  });
+  const labels = clusterLabels(graph, partOf, clusterCount, titles, { among: papers });
+  const unsure = new Set(between.map((place) => papers[place]!));
+  const parts = Array.from({ length: clusterCount }, (_, part): SubjectPart => {
+    const own = papers.filter((paper) => partOf[paper] === part);
+    const names = subjectNames(facts, own, papers);
+    // Three topics together are no name for a few papers.
+    const isNamed = names.length === 1 || names.length === 2;
+    return {
+      terms: isNamed ? names : labels[part]!.terms,
+      papers: own,
+      keyPapers: labels[part]!.papers,
+      between: own.filter((paper) => unsure.has(paper)),
+    };
+  });
+  return { parts, quality: best.quality, seed: best.seed, agreement: meanAri };
+}
+
+/** The second level as answers show it. */
+export function withPapers({ parts }: SubjectParts, papers: NumberedPapers): Cluster['parts'] {
+  return parts.map((part) => ({
+    terms: part.terms,
+    keyPapers: part.keyPapers.map((paper) => papers.paper(paper)),
+    members: papers.ids(part.papers),
+  }));
+}

@@ -1,0 +1,77 @@
+/** What to read before a paper, or before a topic (toward older), and why each. */
+import type { PrerequisitesAnswer, PrerequisitesQuery, Reasons } from '../../../answers/reading.ts';
+import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
+import { rowHolds } from '../../../lineage/arrays/compressed-rows.ts';
+import { walkRows } from '../../../lineage/arrays/walk-rows.ts';
+import { explain, type Why } from '../../../lineage/study/prerequisites-why.ts';
+import { beforePaper, beforeTopic } from '../../../lineage/study/study-choice.ts';
+import type { GraphStore } from '../../../store/graph-store.ts';
+import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
+import { subjectPapers } from '../../names/topic-papers.ts';
+import { completenessOf } from '../../papers/completeness.ts';
+import { NumberedPapers } from '../../papers/numbered-papers.ts';
+import { StudyReasons } from './why-study.ts';
+
+/** Papers that stand for a topic in the reasons. */
+const typical = 5;
+
+export async function prerequisitesOf(
+  store: GraphStore,
+  loaded: LoadedGraph,
+  query: PrerequisitesQuery,
+): Promise<PrerequisitesAnswer> {
+  const { graph } = loaded;
+  const facts = await loaded.facts([]);
+  const members = await subjectPapers(store, loaded, query.of);
+  const goal = members.size === 1 ? [...members.keys()][0]! : null;
+  const { limit } = query;
+  const chosen =
+    goal === null ? beforeTopic(graph, facts, members, { limit }) : beforePaper(graph, facts, goal, { limit });
+  const roots = [...members]
+    .sort((a, b) => b[1] - a[1] || a[0] - b[0])
+    .slice(0, typical)
+    .map(([paper]) => paper);
+  const numbers = chosen.map(({ paper }) => paper);
+  const why = explain(graph, roots, numbers);
+  const papers = await NumberedPapers.fetch(store, loaded, [
+    ...roots,
+    ...why.flatMap(papersOf),
+    ...chosen.flatMap(({ paper, insteadOf }) => [paper, ...(insteadOf === undefined ? [] : [insteadOf])]),
+  ]);
+  const says = await StudyReasons.load(store, papers, { goal, chosen });
+  const support = supportAmong(graph, numbers);
+  return {
+    query,
+    roots: roots.map((number) => papers.paper(number)),
+    prerequisites: chosen.map(({ paper, insteadOf }, at) => ({
+      paper: papers.paper(paper),
+      says: says.of(paper),
+      ...(insteadOf === undefined ? {} : { insteadOf: papers.id(insteadOf) }),
+      support: { citing: support.get(paper)!, among: numbers.length - 1 },
+      why: withIds(why[at]!, papers),
+    })),
+    papers: papers.all(),
+    completeness: completenessOf(papers.all()),
+    ...scopeIfAny(loaded),
+  };
+}
+
+function supportAmong(graph: CitationGraph, papers: readonly number[]): Map<number, number> {
+  const rows = walkRows(graph, 'citations', 'lineage');
+  return new Map(
+    papers.map((paper) => [paper, papers.filter((citing) => citing > paper && rowHolds(rows, paper, citing)).length]),
+  );
+}
+
+function papersOf({ path, citedByReferences, coCitation }: Why): number[] {
+  return [...path, ...citedByReferences.examples, ...coCitation.examples];
+}
+
+function withIds({ path, citedByReferences, coCitation, ...rest }: Why, papers: NumberedPapers): Reasons {
+  return {
+    ...rest,
+    path: papers.ids(path),
+    citedByReferences: { ...citedByReferences, examples: papers.ids(citedByReferences.examples) },
+    coCitation: { ...coCitation, examples: papers.ids(coCitation.examples) },
+  };
+}

@@ -1,0 +1,62 @@
+/** Names the stages of a plan by what their papers are about. */
+
+import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
+import { unknownYear } from '../../../lineage/arrays/citation-graph.ts';
+import { namesOfPaper } from '../../../lineage/facts/name-index.ts';
+import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
+
+/** What a stage on a topic answers, by topic: the second question is for a second stage on the same. */
+export type TopicQuestions = Readonly<Record<string, readonly string[]>>;
+
+/**
+ * Where most papers of a stage are on one topic, which is that of the whole plan if it has one, its name is a question that such papers
+ * answer; once these are used up, what is newer. Else the topics that cover most of its papers. Without topics: the years.
+ */
+export function stageTitles(
+  facts: Pick<PaperFacts, 'topics'>,
+  stages: readonly (readonly number[])[],
+  graph: CitationGraph,
+  questions: TopicQuestions = {},
+): string[] {
+  const topicsOf = (paper: number): readonly string[] => namesOfPaper(facts.topics, paper);
+  const all = stages.flat();
+  const common = topicsOf(all[0] ?? -1).find((topic) => all.every((paper) => topicsOf(paper).includes(topic)));
+  const taken = new Set<string>();
+  return stages.map((stage) => {
+    const years = yearsOf(graph, stage);
+    const most = common ?? mostFrequent(stage, topicsOf);
+    const others = stage.filter((paper) => most !== undefined && !topicsOf(paper).includes(most));
+    const isOnOne = others.length < stage.length / 2;
+    const answered = most !== undefined && isOnOne ? questions[most] : undefined;
+    const topics = capitalized(
+      [most, mostFrequent(others, topicsOf)].filter((topic) => topic !== undefined).join(', '),
+    );
+    const titles = answered === undefined ? [topics] : [...answered, `Newer work on ${most}`];
+    const title = [...titles, `${topics}, ${years}`].find((each) => !taken.has(each));
+    if (topics === '' || title === undefined) return years;
+    taken.add(title);
+    return title;
+  });
+}
+
+/** The topic that most papers have; one that a paper names first counts more. */
+function mostFrequent(papers: readonly number[], topicsOf: (paper: number) => readonly string[]): string | undefined {
+  const counts = new Map<string, number>();
+  for (const paper of papers) {
+    topicsOf(paper).forEach((topic, place) => {
+      counts.set(topic, (counts.get(topic) ?? 0) + (place === 0 ? 1 : 0.7));
+    });
+  }
+  return [...counts].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1))[0]?.[0];
+}
+
+function yearsOf({ years }: CitationGraph, stage: readonly number[]): string {
+  const known = stage.map((paper) => years[paper]!).filter((year) => year !== unknownYear);
+  if (known.length === 0) return 'Without a year';
+  const [first, last] = [Math.min(...known), Math.max(...known)];
+  return first === last ? String(first) : `${first} to ${last}`;
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -1,0 +1,39 @@
+/** What answers know of papers beside who cites whom: by paper number, every part of it possibly unknown. */
+import type { ReaderNotes } from '../../model/paper.ts';
+import type { CompressedRows } from '../arrays/compressed-rows.ts';
+import type { CitationStrength } from './citation-strength.ts';
+import type { NameIndex } from './name-index.ts';
+import type { TitleWords, WordIndex } from './title-words.ts';
+
+/** What a plan needs of a paper. */
+export type PaperNotes = Pick<ReaderNotes, 'level' | 'pages' | 'words'>;
+
+export interface PaperFacts {
+  readonly titles: TitleWords;
+  /** Papers whose titles say that they explain: a tutorial, an introduction, a thing revisited. */
+  readonly explains: ReadonlySet<number>;
+  /** Papers that give an overview of a subject, by their title or where they appeared. */
+  readonly surveys: ReadonlySet<number>;
+  /** The words of titles and of what papers added: for finding papers by what they are about. */
+  readonly contents: WordIndex;
+  /** The authors of each paper as ascending numbers. */
+  readonly authors: CompressedRows;
+  readonly notes: ReadonlyMap<number, PaperNotes>;
+  /** The main topic of a paper comes first. */
+  readonly topics: NameIndex;
+  readonly strength: CitationStrength;
+  /** 1: something that is read as a paper; web pages, software, data and papers known only from citations are not. */
+  readonly isReadable: Uint8Array;
+}
+
+/** The authors that two papers share, as a part of those of the one that has fewer. `authors`: see `PaperFacts` */
+export function sharedAuthors({ offsets, targets }: CompressedRows, a: number, b: number): number {
+  const [endOfA, endOfB] = [offsets[a + 1]!, offsets[b + 1]!];
+  let shared = 0;
+  for (let i = offsets[a]!, j = offsets[b]!; i < endOfA && j < endOfB; ) {
+    if (targets[i] === targets[j]) shared++;
+    if (targets[i]! <= targets[j]!) i++;
+    else j++;
+  }
+  return shared === 0 ? 0 : shared / Math.min(endOfA - offsets[a]!, endOfB - offsets[b]!);
+}

@@ -1,0 +1,168 @@
+/**
+ * The words of titles as arrays, so that papers can be compared by what they are called and found by words. A word is folded
+ * and without the commonest endings ("clocks" and "clock" are one); words that say nothing of a subject are left out.
+ */
+import { searchWords } from '../../model/folding.ts';
+import { type CompressedRows, identity, joinedRows, rowHolds, transpose } from '../arrays/compressed-rows.ts';
+import { growingUint32 } from '../arrays/growing-arrays.ts';
+import { StringTable, stringList } from '../arrays/string-table.ts';
+import { stopWords } from './cluster-stop-words.ts';
+
+export interface Vocabulary {
+  /** Numbered in the order in which they first occur. */
+  readonly words: StringTable;
+  /** BM25's weight of each word: the fewer papers have it, the more it says. Always above 0. */
+  readonly rarities: Float64Array;
+  /** Papers that have words at all. */
+  readonly titled: number;
+}
+
+export interface TitleWords extends Vocabulary {
+  /** The distinct words of each paper, in the order of its title. */
+  readonly ofPaper: CompressedRows;
+}
+
+/** Finds papers by the words of their titles and of further texts. The words of titles keep their numbers. */
+export interface WordIndex extends Vocabulary {
+  /** The same rows as `TitleWords.ofPaper`, not a copy. */
+  readonly ofTitle: CompressedRows;
+  /** By paper: the words that only its further text has. */
+  readonly further: ReadonlyMap<number, readonly number[]>;
+  /** How many words each paper has, at most 255. */
+  readonly lengths: Uint8Array;
+  /** The papers of each word, ascending. */
+  readonly papersOf: CompressedRows;
+}
+
+/** @param titles by paper number; names under which a paper is known may follow its title. Null: unknown */
+export function titleWords(titles: readonly (string | null)[]): TitleWords {
+  const numberOf = new Map<string, number>();
+  const targets = growingUint32();
+  const offsets = new Uint32Array(titles.length + 1);
+  for (let paper = 0; paper < titles.length; paper++) {
+    const title = titles[paper];
+    if (title) for (const word of distinctWords(title)) targets.push(numberIn(numberOf, word));
+    offsets[paper + 1] = targets.length;
+  }
+  const ofPaper = { offsets, targets: targets.toArray() };
+  return { ofPaper, ...vocabulary(new StringTable(stringList([...numberOf.keys()])), ofPaper) };
+}
+
+/**
+ * Joins the words of two sets of titles, with the same result as reading all titles at once.
+ * @param formerOf the number of each paper in `known`; -1: its title is in `fresh`, under its own number
+ */
+export function joinedTitleWords(known: TitleWords, fresh: TitleWords, formerOf: Int32Array): TitleWords {
+  const numbers = Array.from(fresh.words, (word, number) => known.words.numberOf(word) ?? known.words.length + number);
+  const ofFresh = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((word) => numbers[word]!) };
+  const ofPaper = joinedRows(known.ofPaper, ofFresh, formerOf);
+  const { targets } = ofPaper;
+  const order = growingUint32();
+  const numberOf = new Int32Array(known.words.length + fresh.words.length).fill(-1);
+  for (let e = 0; e < targets.length; e++) {
+    const word = targets[e]!;
+    if (numberOf[word]! < 0) {
+      numberOf[word] = order.length;
+      order.push(word);
+    }
+    targets[e] = numberOf[word]!;
+  }
+  return { ofPaper, ...vocabulary(new StringTable(known.words.pick(order.toArray(), fresh.words)), ofPaper) };
+}
+
+/** @param texts further texts by paper number */
+export function wordIndex(titles: TitleWords, texts: ReadonlyMap<number, string> = new Map()): WordIndex {
+  const { ofPaper: ofTitle, words: known } = titles;
+  const added = new Map<string, number>();
+  const further = new Map<number, readonly number[]>();
+  for (const [paper, text] of [...texts].sort(([a], [b]) => a - b)) {
+    const all = distinctWords(text).map((word) => known.numberOf(word) ?? known.length + numberIn(added, word));
+    further.set(
+      paper,
+      all.filter((word) => !titleHas(ofTitle, paper, word)),
+    );
+  }
+  const count = known.length + added.size;
+  const words = added.size === 0 ? known : new StringTable(known.pick(identity(count), stringList([...added.keys()])));
+  const rows = further.size === 0 ? ofTitle : withFurtherWords(ofTitle, further);
+  const lengths = new Uint8Array(rows.offsets.length - 1);
+  for (let paper = 0; paper < lengths.length; paper++) {
+    lengths[paper] = Math.min(255, rows.offsets[paper + 1]! - rows.offsets[paper]!);
+  }
+  return { ...vocabulary(words, rows), ofTitle, further, lengths, papersOf: transpose(rows, count) };
+}
+
+/** @param further in the order of the papers */
+function withFurtherWords(ofTitle: CompressedRows, further: WordIndex['further']): CompressedRows {
+  const offsets = new Uint32Array(ofTitle.offsets.length);
+  const size = [...further.values()].reduce((sum, { length }) => sum + length, ofTitle.targets.length);
+  const targets = new Uint32Array(size);
+  let first = 0;
+  for (const [last, words] of [...further, [offsets.length - 2, []] as const]) {
+    const shift = offsets[first]! - ofTitle.offsets[first]!;
+    targets.set(ofTitle.targets.subarray(ofTitle.offsets[first]!, ofTitle.offsets[last + 1]!), offsets[first]);
+    for (; first <= last; first++) offsets[first + 1] = ofTitle.offsets[first + 1]! + shift;
+    targets.set(words, offsets[first]);
+    offsets[first]! += words.length;
+  }
+  return { offsets, targets };
+}
+
+function numberIn(numberOf: Map<string, number>, word: string): number {
+  let number = numberOf.get(word);
+  if (number === undefined) numberOf.set(word, (number = numberOf.size));
+  return number;
+}
+
+function vocabulary(words: StringTable, { offsets, targets }: CompressedRows): Vocabulary {
+  let titled = 0;
+  for (let paper = 1; paper < offsets.length; paper++) if (offsets[paper]! > offsets[paper - 1]!) titled++;
+  const having = new Float64Array(words.length);
+  for (let e = 0; e < targets.length; e++) having[targets[e]!]!++;
+  return { words, titled, rarities: having.map((count) => Math.log(1 + (titled - count + 0.5) / (count + 0.5))) };
+}
+
+export function titleHas({ offsets, targets }: CompressedRows, paper: number, word: number): boolean {
+  for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) if (targets[e] === word) return true;
+  return false;
+}
+
+/** The words of a paper's title, then those of its further text. */
+export function wordsOfPaper({ ofTitle: { offsets, targets }, further }: WordIndex, paper: number): number[] {
+  return [...targets.subarray(offsets[paper]!, offsets[paper + 1]!), ...(further.get(paper) ?? [])];
+}
+
+/** The numbers of the words of a text that some paper has, each once. */
+export function knownWords({ words }: Vocabulary, text: string): number[] {
+  return distinctWords(text).flatMap((word) => words.numberOf(word) ?? []);
+}
+
+/** Whether the title of a paper has all words of a text. */
+export function hasWords({ ofPaper, words }: TitleWords, paper: number, text: string): boolean {
+  return distinctWords(text).every((word) => titleHas(ofPaper, paper, words.numberOf(word) ?? -1));
+}
+
+/** The papers whose titles have all words of a text, ascending; none for a text without words. */
+export function papersWithWords(index: WordIndex, text: string): Uint32Array {
+  const { offsets, targets } = index.papersOf;
+  const papersWith = (word: number) => targets.subarray(offsets[word]!, offsets[word + 1]!);
+  const known = knownWords(index, text).sort((a, b) => papersWith(a).length - papersWith(b).length);
+  if (known.length === 0 || known.length < distinctWords(text).length) return new Uint32Array();
+  const second = known[1] ?? known[0]!;
+  const hasAll = (paper: number) => known.every((word) => titleHas(index.ofTitle, paper, word));
+  return papersWith(known[0]!).filter((paper) => rowHolds(index.papersOf, second, paper) && hasAll(paper));
+}
+
+export function distinctWords(text: string): string[] {
+  const words = searchWords(text).filter((word) => !stopWords.has(word));
+  return [...new Set(words.map(stem))];
+}
+
+/** Takes the endings of plurals and of the commonest forms of verbs away. */
+export function stem(word: string): string {
+  if (word.length < 4 || /\d/.test(word)) return word;
+  if (word.endsWith('ies')) return `${word.slice(0, -3)}y`;
+  if (/(?:ss|x|ch|sh|z)es$/.test(word)) return word.slice(0, -2);
+  if (/[^su]s$/.test(word)) return word.slice(0, -1);
+  return word;
+}

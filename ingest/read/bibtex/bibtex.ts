@@ -1,0 +1,263 @@
+/**
+ * Reads a bibliography in BibTeX or biblatex: one entry, one item. citation-js knows the LaTeX, the names and the types; it
+ * gets one entry at a time, and only the fields that say which paper is meant, so that no entry and no field sinks another.
+ */
+import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import type { EntryKind } from '../../../graph/model/reading-list.ts';
+import { plainText, prepareLatex, strippedLatex, verbatim } from '../csl/bibtex-latex.ts';
+import { bibtexToCsl, type CslLike } from '../csl/citation-js.ts';
+import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
+import { furtherBibtex, latexText } from '../csl/further-fields.ts';
+import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
+import { checkBibliographyText } from '../entry/decode-text.ts';
+import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
+import { type BibtexEntry, splitBibtex } from './bibtex-entries.ts';
+import { BibtexKeys, inheritFields } from './bibtex-inheritance.ts';
+import { type JabrefGroups, jabrefGroups } from './jabref-groups.ts';
+
+// What a record keeps; all else (files, private notes) is not even parsed.
+const latexFields = `author editor title subtitle booktitle booksubtitle journal journaltitle journalsubtitle
+  school institution publisher year month day date series address location edition abstract`.split(/\s+/);
+const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
+  proceedings: 'venue',
+  mvproceedings: 'venue',
+  periodical: 'venue',
+  presentation: 'talk',
+  hardware: 'other',
+};
+/** Blocks that describe no paper of their own. */
+const shared: ReadonlySet<string> = new Set(['xdata', 'set', 'bibnote', 'control', 'ieeetranbstctl']);
+const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
+/** Types of entries, and keys that biblatex has for them. */
+const genres: Readonly<Record<string, string | undefined>> = {
+  phdthesis: 'PhD thesis',
+  mastersthesis: "Master's thesis",
+  mathesis: "Master's thesis",
+  bathesis: "Bachelor's thesis",
+  techreport: 'Technical report',
+};
+const namesFields: ReadonlySet<string> = new Set(['author', 'editor']);
+/** citation-js keeps the first of several; "and" mostly stands within a name. */
+const bodyFields: ReadonlySet<string> = new Set(['publisher', 'institution', 'school', 'address', 'location']);
+
+/**
+ * @param options.name file name or address, for messages and as the list's title
+ * @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies
+ */
+export function readBibtexList(text: string, options: { readonly name: string }): ReadListResult {
+  const clean = checkBibliographyText(text, options.name);
+  const file = splitBibtex(clean);
+  const keys = new BibtexKeys(file.entries);
+  const groups = jabrefGroups(file.jabref);
+  const warnings: string[] = [];
+  const entries: BibliographicEntry[] = [];
+  const skipped: SkippedItem[] = file.comments.map(({ line, text: comment }) => ({
+    line,
+    text: comment.slice(0, 200),
+    reason: 'comment',
+  }));
+  for (const entry of file.entries) {
+    if (shared.has(entry.type)) {
+      skipped.push({ line: entry.line, text: entry.raw.slice(0, 200), reason: 'shared data' });
+      continue;
+    }
+    const read = readEntry(entry, keys, groups);
+    entries.push(read.entry);
+    for (const problem of read.problems)
+      warnings.push(`${options.name}, line ${entry.line}: ${label(entry)}: ${problem}`);
+  }
+  warnings.push(...repeatedKeys(file.entries, options.name));
+  for (const group of groups.unread)
+    warnings.push(`${options.name}: the group "${group}" is a search of JabRef's and is left out.`);
+  if (entries.length === 0) warnings.push(`${options.name}: no entries ("@article{key, title = {…}, …}") found.`);
+  const items = bibliographicItems(entries);
+  return { title: titleOfName(options.name), items, sections: [], skipped, warnings: shortened(warnings) };
+}
+
+function readEntry(
+  entry: BibtexEntry,
+  keys: BibtexKeys,
+  groups: JabrefGroups,
+): { readonly entry: BibliographicEntry; readonly problems: readonly string[] } {
+  const { fields, missing } = inheritFields(entry, keys);
+  const problems = [...entry.problems, ...missing.map((key) => `refers to "${key}", which is not in the file`)];
+  const where = venueField(entry.type, fields);
+  const csl = { ...toCsl(entry, fields, where, problems), ...printedFields(entry.type, fields) };
+  const prose = ['annotation', 'annote', 'comment', 'review'].map((name) => fields.get(name)).find(Boolean);
+  const identifiers = identifiersOf(fields);
+  const kind = kindsOfTypes[entry.type];
+  const read = cslEntry(csl, {
+    line: entry.line,
+    raw: entry.raw,
+    label: label(entry),
+    citationKey: entry.label,
+    ...(kind === undefined ? {} : { kind }),
+    identifiers,
+    urls: urlsOf(fields),
+    prose: prose === undefined ? null : latexText(prose),
+    further: furtherBibtex(fields, {
+      arxiv: identifiers.arxiv !== undefined,
+      year: yearIn(csl.issued) !== null,
+      venue: where,
+    }),
+    collections: groups.of(entry),
+  });
+  if (read.title === '') problems.push('has no title; its text is kept as written');
+  return { entry: read, problems };
+}
+
+/** Fields that are kept and not compared; plain enough to do without citation-js. */
+function printedFields(type: string, fields: ReadonlyMap<string, string>): CslLike {
+  const read = (...names: readonly string[]) => {
+    const value = names.map((name) => fields.get(name)?.trim()).find((each) => each !== undefined && each !== '');
+    return value === undefined ? undefined : strippedLatex(value);
+  };
+  const found = {
+    volume: read('volume'),
+    issue: read('issue', 'number'),
+    page: read('pages', 'eid'),
+    ISBN: read('isbn'),
+  };
+  const known = Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
+  // Null, where citation-js would repeat the type of the entry.
+  return { ...known, genre: genres[read('type') ?? (type.endsWith('thesis') ? type : '')] ?? read('type') ?? null };
+}
+
+/** Where a work appeared that nobody published. Often this is the work's address, or that of arXiv. */
+function venueField(type: string, fields: ReadonlyMap<string, string>): string | undefined {
+  const has = (name: string) => (fields.get(name) ?? '').trim() !== '';
+  if (['journal', 'journaltitle', 'booktitle', 'institution', 'school'].some(has)) return undefined;
+  if (type !== 'misc' && has('publisher')) return undefined;
+  return has('howpublished') && !/arxiv|https?:|www\./i.test(fields.get('howpublished')!) ? 'howpublished' : undefined;
+}
+
+/** The whole entry when citation-js reads it, else field by field; a field that it cannot read is stripped of its LaTeX. */
+function toCsl(
+  entry: BibtexEntry,
+  fields: ReadonlyMap<string, string>,
+  venue: string | undefined,
+  problems: string[],
+): CslLike {
+  const properties: Record<string, string> = {};
+  for (const name of latexFields) {
+    const value = fields.get(name);
+    if (value !== undefined && value.trim() !== '') {
+      const tidy = namesFields.has(name) ? tidyNames(value) : value.trim();
+      properties[name] = prepareLatex(bodyFields.has(name) ? tidy.replace(/(?<=\s)and(?=\s)/g, '{and}') : tidy);
+    }
+  }
+  if (properties.title === undefined) {
+    const other = ['titleaddon', 'booktitle', 'maintitle', 'issuetitle'].map((name) => fields.get(name)?.trim());
+    const title = other.find((each) => each !== undefined && each !== '');
+    if (title !== undefined) properties.title = prepareLatex(title);
+  }
+  if (venue !== undefined) properties.booktitle = prepareLatex(fields.get(venue)!.trim());
+  // citation-js puts a subtitle behind this field only.
+  if (properties.journal !== undefined) properties.journaltitle ??= properties.journal;
+  const month = monthNames.findIndex((name) => properties.month?.toLowerCase().startsWith(name));
+  // citation-js takes the day only beside the number of a month.
+  if (properties.day !== undefined && month >= 0) properties.month = String(month + 1);
+  const { type } = entry;
+  try {
+    return bibtexToCsl({ type, label: entry.label, properties });
+  } catch {
+    return fieldByField({ type, label: entry.label }, properties, problems);
+  }
+}
+
+function fieldByField(
+  head: { readonly type: string; readonly label: string },
+  properties: Readonly<Record<string, string>>,
+  problems: string[],
+): CslLike {
+  const readable: Record<string, string> = {};
+  for (const [name, value] of Object.entries(properties)) {
+    try {
+      bibtexToCsl({ ...head, properties: { [name]: value } });
+      readable[name] = value;
+    } catch {
+      problems.push(`${name} could not be read as LaTeX and is taken as plain text`);
+      const plain = strippedLatex(value);
+      if (plain !== '') readable[name] = plain;
+    }
+  }
+  try {
+    return bibtexToCsl({ ...head, properties: readable });
+  } catch {
+    return withoutCitationJs(readable, problems);
+  }
+}
+
+function withoutCitationJs(fields: Readonly<Record<string, string>>, problems: string[]): CslLike {
+  problems.push('could not be read by citation-js; title, authors and year are taken as plain text');
+  const author = (fields.author ?? fields.editor ?? '')
+    .split(/\s+and\s+/)
+    .map((name) => ({ literal: strippedLatex(name) }));
+  const venue = fields.journal ?? fields.journaltitle ?? fields.booktitle;
+  return {
+    title: strippedLatex(fields.title ?? ''),
+    author,
+    issued: { literal: fields.date ?? fields.year ?? '' },
+    ...(venue === undefined ? {} : { 'container-title': strippedLatex(venue) }),
+  };
+}
+
+/** Names as citation-js takes them: no comma or "and" without a name, `;` and line ends as people write them. */
+function tidyNames(value: string): string {
+  return value
+    .replace(/\s+/g, ' ')
+    .replace(/(?:^|\s)and(?=\s+and\s)/gi, '')
+    .replace(/^\s*(?:and\s+)+|(?:\s+and)+\s*$/gi, '')
+    .replace(/,\s*(?=\band\s|$)/gi, ' ')
+    .trim();
+}
+
+function identifiersOf(fields: ReadonlyMap<string, string>): Identifiers {
+  const field = (name: string) => verbatim(fields.get(name) ?? '');
+  const doi = parseDoi(field('doi'));
+  const scheme = `${field('archiveprefix')}${field('eprinttype')}`;
+  const eprint = /arxiv/i.test(scheme) || scheme === '' ? parseArxivId(field('eprint')) : null;
+  const arxiv =
+    (doi === null ? null : parseArxivId(doi)) ??
+    eprint ??
+    parseArxivId(field('arxivid') || field('arxiv')) ??
+    arxivIn(field('journal')) ??
+    arxivIn(field('howpublished')) ??
+    arxivIn(field('note')) ??
+    arxivIn(field('number')) ??
+    arxivIn(field('volume'));
+  const pmid = /^\d+$/.exec(field('pmid') || (/pubmed/i.test(scheme) ? field('eprint') : ''))?.[0];
+  return {
+    ...(doi === null || parseArxivId(doi) !== null ? {} : { doi }),
+    ...(arxiv === null ? {} : { arxiv }),
+    ...(pmid === undefined ? {} : { pmid }),
+  };
+}
+
+function urlsOf(fields: ReadonlyMap<string, string>): string[] {
+  const urls: string[] = [];
+  for (const name of ['url', 'ee', 'bdsk-url-1', 'bdsk-url-2', 'pdf', 'link', 'howpublished', 'note']) {
+    const value = verbatim(fields.get(name) ?? '');
+    for (const [url] of value.matchAll(/\bhttps?:\/\/[^\s<>"{}|\\]+/gi)) urls.push(url.replace(/[.,;)\]]+$/, ''));
+  }
+  return [...new Set(urls)];
+}
+
+function repeatedKeys(entries: readonly BibtexEntry[], name: string): string[] {
+  const first = new Map<string, BibtexEntry>();
+  const warnings: string[] = [];
+  for (const entry of entries) {
+    const former = first.get(entry.label);
+    if (former === undefined) first.set(entry.label, entry);
+    else if (entry.label !== '') {
+      warnings.push(
+        `${name}, line ${entry.line}: ${label(entry)}: the key is that of line ${former.line} too; both are kept`,
+      );
+    }
+  }
+  return warnings;
+}
+
+function label(entry: BibtexEntry): string {
+  return `@${entry.type}${entry.label === '' ? '' : ` ${plainText(entry.label)}`}`;
+}

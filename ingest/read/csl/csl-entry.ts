@@ -1,0 +1,306 @@
+/**
+ * A CSL item, from whichever reader, as the entry of a bibliography. Tolerates what real files hold: dates of one null, years
+ * as text, titles as lists, names in one piece.
+ */
+import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type PaperType, type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
+import type { EntryKind } from '../../../graph/model/reading-list.ts';
+import type { BibliographicDetails, BibliographicEntry } from '../entry/bibliographic-item.ts';
+import { entryKind } from '../entry/entry-kind.ts';
+import { linkIdentifiers } from '../links/link-identifiers.ts';
+import { linkRole } from '../links/link-role.ts';
+import { plainText } from './bibtex-latex.ts';
+import type { CslLike } from './citation-js.ts';
+import { type FurtherFields, furtherCsl } from './further-fields.ts';
+
+/** What a reader knows beside the CSL item. */
+export interface CslContext {
+  readonly line: number;
+  readonly raw: string;
+  /** "@misc lamport98": what the file calls it. */
+  readonly label: string;
+  readonly citationKey?: string | undefined;
+  /** Decided by the file's own type where CSL has none that fits. */
+  readonly kind?: EntryKind;
+  /** Found by the reader in fields that CSL does not have. */
+  readonly identifiers?: Identifiers;
+  readonly urls?: readonly string[];
+  readonly prose?: string | null;
+  /** Kept beside what CSL has. */
+  readonly further?: FurtherFields;
+  /** Collections that it is in, each with those around it. */
+  readonly collections?: readonly (readonly string[])[];
+}
+
+/** Kinds of CSL's types and of Crossref's; what is not here is judged by its links. */
+const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
+  article: 'paper',
+  'article-journal': 'paper',
+  'article-magazine': 'paper',
+  'journal-article': 'paper',
+  'paper-conference': 'paper',
+  'proceedings-article': 'paper',
+  chapter: 'paper',
+  'book-chapter': 'paper',
+  manuscript: 'paper',
+  preprint: 'paper',
+  'posted-content': 'paper',
+  review: 'paper',
+  'review-book': 'paper',
+  book: 'book',
+  monograph: 'book',
+  'edited-book': 'book',
+  collection: 'book',
+  thesis: 'thesis',
+  dissertation: 'thesis',
+  report: 'report',
+  periodical: 'venue',
+  proceedings: 'venue',
+  journal: 'venue',
+  speech: 'talk',
+  motion_picture: 'video',
+  broadcast: 'video',
+  software: 'tool',
+  'post-weblog': 'blog',
+  post: 'other',
+  dataset: 'other',
+  standard: 'other',
+  patent: 'other',
+  bill: 'other',
+  legislation: 'other',
+  legal_case: 'other',
+  treaty: 'other',
+  regulation: 'other',
+  hearing: 'other',
+  figure: 'other',
+  graphic: 'other',
+  map: 'other',
+  song: 'other',
+  musical_score: 'other',
+  performance: 'other',
+  interview: 'other',
+  personal_communication: 'other',
+  'article-newspaper': 'other',
+  entry: 'other',
+  'entry-dictionary': 'other',
+  'entry-encyclopedia': 'other',
+};
+
+export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry {
+  const urls = [...new Set([...texts(item.URL), ...(context.urls ?? [])])].filter((url) => url.includes('.'));
+  const identifiers = { ...cslIdentifiers(item), ...context.identifiers };
+  const isEdited = namesOf(item.author).length === 0;
+  const people = isEdited ? item.editor : item.author;
+  const authors = namesOf(people);
+  const title = plainText(text(item.title) ?? '');
+  const venue = venueOf(item);
+  const entry = {
+    line: context.line,
+    raw: context.raw,
+    title,
+    authors,
+    ...(isEdited && authors.length > 0 ? { areEditors: true as const } : {}),
+    ...(authors.length > 0 && hasMore(people) ? { hasMoreAuthors: true as const } : {}),
+    year: yearOf(item),
+    // A collection that names itself as the collection.
+    venue: venue === title ? null : venue,
+    identifiers,
+    urls,
+    prose: context.prose ?? null,
+    ...(context.citationKey ? { citationKey: context.citationKey } : {}),
+  };
+  const { kind, kindReason } = kindOf(item, entry, context);
+  const details = detailsOf(item, kind, context.further);
+  const collections = context.collections ?? [];
+  return { ...entry, kind, kindReason, details, ...(collections.length === 0 ? {} : { collections }) };
+}
+
+/** The file's own type where the graph has it, else what the kind amounts to. */
+const typesOfTypes: Readonly<Record<string, PaperType>> = {
+  'article-magazine': 'article-journal',
+  'journal-article': 'article-journal',
+  'proceedings-article': 'paper-conference',
+  'book-chapter': 'chapter',
+  'posted-content': 'article',
+  preprint: 'article',
+  monograph: 'book',
+  'edited-book': 'book',
+  collection: 'book',
+  dissertation: 'thesis',
+};
+const typesOfKinds: Readonly<Partial<Record<EntryKind, PaperType>>> = {
+  book: 'book',
+  thesis: 'thesis',
+  report: 'report',
+  tool: 'software',
+};
+
+function detailsOf(item: CslLike, kind: EntryKind, further: FurtherFields = {}): BibliographicDetails {
+  const type = text(item.type) ?? '';
+  const abstract = plainText(text(item.abstract) ?? '');
+  return {
+    type: paperTypes.find((each) => each === type) ?? typesOfTypes[type] ?? typesOfKinds[kind] ?? 'document',
+    publishedOn: dateOf(item),
+    abstract: abstract === '' ? null : abstract,
+    print: printDetails(item, { ...furtherCsl(item), ...further }),
+  };
+}
+
+function printDetails(item: CslLike, more: FurtherFields): PrintDetails {
+  const volume = text(item.volume);
+  const number = text(item.number);
+  const issue = text(item.issue) ?? (item.type === 'article-journal' && arxivIn(number) === null ? number : null);
+  const pages = text(item.page)?.replace(/\s*[-–—]+\s*/g, '-') ?? null;
+  const brought = plainText(text(item.publisher) ?? '');
+  // The school of a thesis is its venue.
+  const publisher = text(item['container-title']) === null && brought === venueOf(item) ? '' : brought;
+  const editors = [...namesOf(item.editor), ...(hasMore(item.editor) ? ['others'] : [])];
+  const others = {
+    place: text(item['publisher-place']),
+    series: text(item['collection-title']),
+    edition: text(item.edition),
+    isbn: text(item.ISBN),
+    genre: text(item.genre),
+  };
+  const known = Object.entries(others).flatMap(([field, value]) => {
+    const plain = plainText(value ?? '');
+    return plain === '' ? [] : [[field, plain]];
+  });
+  return {
+    ...(volume === null ? {} : { volume }),
+    ...(issue === null ? {} : { issue }),
+    ...(pages === null ? {} : { pages }),
+    ...(publisher === '' ? {} : { publisher }),
+    ...(editors.length === 0 ? {} : { editors }),
+    ...Object.fromEntries(known),
+    ...(Object.keys(more).length === 0 ? {} : { more }),
+  };
+}
+
+/** "1998-05" or "1998-05-01"; null when only the year is known. */
+function dateOf(item: CslLike): string | null {
+  const { issued } = item;
+  if (typeof issued === 'string') return /^\d{4}-\d\d(?:-\d\d)?(?!\d)/.exec(issued)?.[0] ?? null;
+  const parts = (issued as CslLike | undefined | null)?.['date-parts'];
+  const first: unknown = Array.isArray(parts) ? (parts as readonly unknown[])[0] : null;
+  if (!Array.isArray(first) || first.length < 2) return null;
+  const numbers = first.map(Number);
+  const isDate = numbers.every((part, at) => part >= 1 && part <= [2100, 12, 31][at]!);
+  return isDate ? numbers.map((part) => String(part).padStart(2, '0')).join('-') : null;
+}
+
+function kindOf(
+  item: CslLike,
+  entry: Omit<BibliographicEntry, 'kind' | 'kindReason'>,
+  { kind, label }: CslContext,
+): Pick<BibliographicEntry, 'kind' | 'kindReason'> {
+  const type = text(item.type) ?? '';
+  const known = kind ?? kindsOfTypes[type];
+  if (known !== undefined) return { kind: known, kindReason: label };
+  const { title, authors, year, venue, identifiers, urls } = entry;
+  if (urls.length === 0) return { kind: 'paper', kindReason: label };
+  const links = urls.map((url) => ({ url, role: linkRole(url, ''), text: '' }));
+  const all = { ...Object.assign({}, ...urls.map((url) => linkIdentifiers(url).identifiers)), ...identifiers };
+  const mention = { title, authors, year, venue, links, identifiers: all };
+  const bibliographic = type !== 'webpage' && authors.length > 0 && year !== null;
+  const judged = entryKind({ headings: [], text: title, prose: null, mention, links, bibliographic });
+  return { kind: judged.kind, kindReason: `${label}: ${judged.reason}` };
+}
+
+function cslIdentifiers(item: CslLike): Identifiers {
+  const written = text(item.DOI);
+  const doi = written === null ? null : parseDoi(written);
+  const arxivOfDoi = doi === null ? null : parseArxivId(doi);
+  const pmid = /^\d+$/.exec(text(item.PMID) ?? '')?.[0];
+  const pmcid = /^(?:PMC)?(\d+)$/i.exec(text(item.PMCID) ?? '')?.[1];
+  const arxiv = arxivOfDoi ?? arxivIn(text(item.note)) ?? arxivIn(venueOf(item)) ?? arxivIn(text(item.number), item);
+  return {
+    ...(doi === null || arxivOfDoi !== null ? {} : { doi }),
+    ...(arxiv === null ? {} : { arxiv }),
+    ...(pmid === undefined ? {} : { pmid }),
+    ...(pmcid === undefined ? {} : { pmcid: `PMC${pmcid}` }),
+  };
+}
+
+/** "arXiv:1706.03762" in running text; a bare number only in an item of arXiv's. */
+export function arxivIn(written: string | null, item?: CslLike): string | null {
+  if (written === null) return null;
+  if (item !== undefined && /arxiv/i.test(`${text(item.publisher) ?? ''} ${text(item['container-title']) ?? ''}`)) {
+    const bare = parseArxivId(written);
+    if (bare !== null) return bare;
+  }
+  const found = /\barxiv(?:\.org\/(?:abs|pdf)\/|\s*:\s*)([\w.-]+(?:\/\d{7})?)/i.exec(written)?.[1];
+  return found === undefined ? null : parseArxivId(found.replace(/\.$/, ''));
+}
+
+/** Schools and institutes are where a thesis or report appeared; a paper appeared in what its publisher brought out. */
+const broughtOutByVenue = /^(?:thesis|dissertation|report|dataset|software)/;
+
+function venueOf(item: CslLike): string | null {
+  const venue =
+    text(item['container-title']) ??
+    text(item['event-title']) ??
+    text(item.event) ??
+    (broughtOutByVenue.test(text(item.type) ?? '') ? text(item.publisher) : null);
+  const plain = plainText(venue ?? '');
+  return plain === '' ? null : plain;
+}
+
+function yearOf(item: CslLike): number | null {
+  for (const field of ['issued', 'published', 'published-print', 'published-online', 'original-date']) {
+    const year = yearIn(item[field]);
+    if (year !== null) return year;
+  }
+  return null;
+}
+
+/** The first year of a CSL date, of a date in words, or of a number. */
+export function yearIn(date: unknown): number | null {
+  if (typeof date === 'number' || typeof date === 'string') {
+    const digits = /(?<!\d)(1[4-9]\d\d|20\d\d)(?!\d)/.exec(String(date))?.[1];
+    return digits === undefined ? null : Number(digits);
+  }
+  if (typeof date !== 'object' || date === null) return null;
+  const { 'date-parts': parts, raw, literal } = date as CslLike;
+  const first = Array.isArray(parts) ? (parts as readonly unknown[])[0] : null;
+  const year = yearIn(Array.isArray(first) ? first[0] : first);
+  return year ?? yearIn(raw ?? null) ?? yearIn(literal ?? null);
+}
+
+/** What stands in a list of names for people who are not named. */
+const unnamed = /^(?:and )?(?:others|et al\.?)$/i;
+
+function namesOf(value: unknown): string[] {
+  if (!Array.isArray(value)) return [];
+  return value
+    .map(nameOf)
+    .map((name) => plainText(name))
+    .filter((name) => name !== '' && !unnamed.test(name));
+}
+
+/** Whether a list of names ends in "and others". */
+function hasMore(value: unknown): boolean {
+  return Array.isArray(value) && unnamed.test(nameOf(value.at(-1)));
+}
+
+function nameOf(name: unknown): string {
+  if (typeof name === 'string') return name;
+  if (typeof name !== 'object' || name === null) return '';
+  const given = name as CslLike;
+  const parts = ['given', 'dropping-particle', 'non-dropping-particle', 'family', 'suffix'];
+  const pieces = parts.flatMap((part) => text(given[part]) ?? []);
+  return pieces.length > 0 ? pieces.join(' ') : (text(given.literal) ?? text(given.name) ?? '');
+}
+
+/** The first text of a value that may be a list; null when there is none. */
+function text(value: unknown): string | null {
+  return texts(value)[0] ?? null;
+}
+
+function texts(value: unknown): string[] {
+  const values: readonly unknown[] = Array.isArray(value) ? value : [value];
+  return values.flatMap((each) => {
+    const written = typeof each === 'number' ? String(each) : typeof each === 'string' ? each.trim() : '';
+    return written === '' ? [] : [written];
+  });
+}
