@@ -3,7 +3,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { listOfBundled } from '../support/bundled-field.ts';
-import { runCli } from '../support/run-cli.ts';
+import { NODE_OPTIONS, runCli } from '../support/run-cli.ts';
 import { smallList } from '../support/small-bibliography.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
@@ -122,7 +122,7 @@ describe('a store that cannot be used', () => {
       execFile(
         'bash',
         ['-c', command],
-        { env: { ...process.env, STEMMA_HOME: home, STEMMA_OFFLINE: '1' } },
+        { env: { ...process.env, NODE_OPTIONS, STEMMA_HOME: home, STEMMA_OFFLINE: '1' } },
         (error, _stdout, stderr) => resolve({ code: error === null ? 0 : Number(error.code ?? -1), stderr }),
       );
     });

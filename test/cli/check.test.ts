@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { beforeAll, expect, it } from 'vitest';
-import { runCli } from '../support/run-cli.ts';
+import { NODE_OPTIONS, runCli } from '../support/run-cli.ts';
 import { temporaryFolder, temporaryFolderForAll } from '../support/temporary-store.ts';
 
 const line = '- [In Search of an Understandable Consensus Algorithm](https://raft.github.io/raft.pdf)';
@@ -47,7 +47,7 @@ it('stemma check --accept writes what is found beside the list, and does not rep
 it('stemma mcp serves the same graph on standard input and output', async () => {
   const client = new Client({ name: 'test', version: '1' });
   const main = join(import.meta.dirname, '../../dist/cli/main.js');
-  const env = { PATH: process.env.PATH ?? '', STEMMA_HOME: home };
+  const env = { PATH: process.env.PATH ?? '', NODE_OPTIONS, STEMMA_HOME: home };
   await client.connect(new StdioClientTransport({ command: process.execPath, args: [main, 'mcp'], env, cwd: home }));
   const { structuredContent } = await client.callTool({
     name: 'search',

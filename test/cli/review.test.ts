@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { runCli } from '../support/run-cli.ts';
+import { NODE_OPTIONS, runCli } from '../support/run-cli.ts';
 import { smallList } from '../support/small-bibliography.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
@@ -98,7 +98,7 @@ describe.skipIf(!hasScript)('stemma review on a terminal (needs the program "scr
     const { PATH = '' } = process.env;
     const child = spawn('script', ['-qec', `"${process.execPath}" "${main}" review list.md`, '/dev/null'], {
       cwd: home,
-      env: { PATH, HOME: home, STEMMA_HOME: home, STEMMA_OFFLINE: '1', TERM: 'xterm' },
+      env: { PATH, HOME: home, NODE_OPTIONS, STEMMA_HOME: home, STEMMA_OFFLINE: '1', TERM: 'xterm' },
       stdio: ['pipe', 'pipe', 'ignore'],
     });
     let shown = '';

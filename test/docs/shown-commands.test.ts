@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { runCli } from '../support/run-cli.ts';
+import { NODE_OPTIONS, runCli } from '../support/run-cli.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 import { consoleBlocks, firstLines, shown, toolCalls } from './console-blocks.ts';
 
@@ -48,7 +48,7 @@ it('assistant.md shows what the tools answer to the official client', { timeout:
   const page = join(docs, 'assistant.md');
   const written = await readFile(page, 'utf8');
   const client = new Client({ name: 'test', version: '1' });
-  const env = { PATH: process.env.PATH ?? '', STEMMA_HOME: bundled };
+  const env = { PATH: process.env.PATH ?? '', NODE_OPTIONS, STEMMA_HOME: bundled };
   await client.connect(new StdioClientTransport({ command: process.execPath, args: [main, 'mcp'], env }));
   let text = written;
   const calls = toolCalls(written);
@@ -73,7 +73,12 @@ async function terminal(): Promise<(command: string) => Promise<string>> {
   const program = join(folder, 'bin', 'stemma');
   await writeFile(program, `#!/bin/sh\nexec "${process.execPath}" "${main}" "$@"\n`);
   await chmod(program, 0o755);
-  const env = { PATH: `${join(folder, 'bin')}:${process.env.PATH}`, STEMMA_HOME: home, STEMMA_OFFLINE: '1' };
+  const env = {
+    PATH: `${join(folder, 'bin')}:${process.env.PATH}`,
+    NODE_OPTIONS,
+    STEMMA_HOME: home,
+    STEMMA_OFFLINE: '1',
+  };
   return (command) =>
     new Promise((resolve) => {
       execFile('sh', ['-c', `(${command}) 2>&1`], { cwd: folder, env }, (_, output) =>

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { NODE_OPTIONS } from '../../support/run-cli.ts';
 import { temporaryFolder } from '../../support/temporary-store.ts';
 
 const script = fileURLToPath(new URL('../../../.github/actions/check-list/check-list.mjs', import.meta.url));
@@ -46,6 +47,7 @@ afterEach(() => server.close());
 
 function run(found: string, fail = 'false'): Promise<number | null> {
   const env = {
+    NODE_OPTIONS,
     PATH: process.env.PATH,
     FOUND: found,
     FAIL: fail,
