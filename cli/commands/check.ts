@@ -1,6 +1,7 @@
 /** `stemma check`: what is wrong with a reading list, for people, for CI, and as a patch. */
 import { readFile } from 'node:fs/promises';
 import { basename, relative, resolve } from 'node:path';
+import { listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
 import { packageVersion } from '../../app/package-version.ts';
 import { printable } from '../../app/printable.ts';
@@ -22,7 +23,7 @@ import {
   splitAccepted,
 } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { listsPlan, runPlan } from '../run/ingesting.ts';
+import { runPlan } from '../run/ingesting.ts';
 import { checkAsMarkdown } from '../text/check-markdown.ts';
 import { checkAsSarif } from '../text/check-sarif.ts';
 import { checkInWords, uncheckedInWords } from '../text/check-text.ts';

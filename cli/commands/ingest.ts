@@ -1,11 +1,12 @@
 /** `stemma ingest`: reading lists into the graph. */
 
+import { bundledPlan, type IngestPlan, listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { StemmaError } from '../../graph/index.ts';
 import { planRequest } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { bundledPlan, type IngestPlan, listsPlan, runPlan } from '../run/ingesting.ts';
+import { runPlan } from '../run/ingesting.ts';
 import { describePlan } from '../text/plan-text.ts';
 import { describeReport } from '../text/report.ts';
 

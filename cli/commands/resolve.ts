@@ -1,12 +1,12 @@
 /** `stemma resolve`: one line in, one line out, with the paper that it means and the evidence. Nothing is stored. */
 
+import { sourceName, standardInputList } from '../../app/ingest-plan.ts';
 import { describeOnline, type OnlineOptions, openOnline } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
 import { configure, libraryIfThere, type Overrides } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { openBibliography, openLocalFile, type ResolvedLine, readListFile, resolveLines } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { sourceName, standardInputList } from '../run/ingesting.ts';
 import { showProgress } from '../text/progress.ts';
 import { describeRule } from '../text/report.ts';
 

@@ -1,9 +1,10 @@
 /** `stemma start`: ingests what is missing, then serves the graph. `npm start` runs it. */
 
+import { bundledPlan, listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, openOnline } from '../../app/online.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
-import { bundledPlan, listsPlan, runPlan } from '../run/ingesting.ts';
+import { runPlan } from '../run/ingesting.ts';
 import { describeReport } from '../text/report.ts';
 import { serve } from './serve.ts';
 

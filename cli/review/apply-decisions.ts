@@ -1,11 +1,12 @@
 /** Applies decisions to the graph: directly where that is enough, else by ingesting the list's stored text again. */
 
+import { sourceName } from '../../app/ingest-plan.ts';
 import { describeOnline, type Online } from '../../app/online.ts';
 import { warn } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import type { ReadingList, StoredEntry } from '../../graph/index.ts';
 import { findDecisions, openLocalFile, type Stores, settle, storedListText } from '../../ingest/index.ts';
-import { runPlan, sourceName } from '../run/ingesting.ts';
+import { runPlan } from '../run/ingesting.ts';
 
 export interface ChangedLine {
   readonly key: string;

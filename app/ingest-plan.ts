@@ -1,0 +1,221 @@
+/** Turns the inputs that a user names into the plan of an ingest, and runs it. */
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { basename, extname } from 'node:path';
+import { bundledBibliographies, bundledList } from '../data/index.ts';
+import { fold, identifierKeys, parseIdentifier, StemmaError } from '../graph/index.ts';
+import {
+  collectionInput,
+  decisionsTexts,
+  fetchedList,
+  type IngestEvent,
+  type IngestReport,
+  type IngestRequest,
+  type Input,
+  identifierList,
+  isPaperAddress,
+  type ListText,
+  linkIdentifiers,
+  type MetadataSource,
+  openBibliography,
+  openLocalFile,
+  postedList,
+  readListFile,
+  readPosted,
+  runInputs,
+  type Stores,
+  textList,
+  withPace,
+  withRequests,
+} from '../ingest/index.ts';
+import type { Online } from './online.ts';
+import { packageVersion } from './package-version.ts';
+
+export interface IngestPlan {
+  readonly inputs: readonly Input[];
+  readonly request: () => Promise<IngestRequest>;
+  /** What is left of a source's daily budget; null: it has none. */
+  readonly budgetLeft?: (source: string) => number | null;
+}
+
+/** The bundled list, and the collection of classics whole; networked sources are asked when there are some. */
+export async function bundledPlan(online: Online | null = null): Promise<IngestPlan> {
+  const { path, name } = bundledList();
+  const list = await readListFile(path, { origin: `bundled:${name}` });
+  const bibliography = bundledBibliographies();
+  return {
+    ...budgetOf(online),
+    inputs: [
+      { name: list.origin, contents: [list.text, ...(online?.inputs ?? [])] },
+      { name: collectionInput('bundled'), contents: [await readFile(bibliography, 'utf8')] },
+    ],
+    request: async () => ({
+      lists: [list],
+      collections: [await openBibliography(bibliography, { name: 'bundled' })],
+      ...askedOf(online),
+    }),
+  };
+}
+
+/**
+ * Lists that a person names; their lines are looked up in the bundled bibliographies and in further files.
+ * @param options.format a word for the format of them all; told by content and name when absent
+ * @param options.names false: short names and known links do not count, titles alone decide
+ */
+export async function listsPlan(
+  lists: readonly string[],
+  options: {
+    bibliographies: readonly string[];
+    names: boolean;
+    format?: string | undefined;
+    online?: Online | null;
+    /** Addresses inside this network, and unencrypted ones, are fetched too. */
+    allowPrivate?: boolean;
+    /** The file of a list that was sent to the server. */
+    posted?: string | undefined;
+  },
+): Promise<IngestPlan> {
+  const given = [
+    ...(await readGivenLists(lists, options)),
+    ...(options.posted === undefined ? [] : [await readPostedList(options.posted, options)]),
+  ];
+  const files = [bundledBibliographies(), ...options.bibliographies];
+  const bibliographies = await Promise.all(files.map((file) => readBibliographyText(file)));
+  const { online = null, posted } = options;
+  const further = [...bibliographies, String(options.names), ...(online?.inputs ?? [])];
+  return {
+    ...budgetOf(online),
+    inputs: await Promise.all(
+      given.map(async (list) => ({
+        name: list.origin,
+        contents: [list.text, ...(await decisionsTexts(list.origin)), list.format ?? '', ...further],
+      })),
+    ),
+    request: async () => ({
+      lists: given,
+      // A killed server leaves its jobs running, and the next one starts them again: only the first to end may write, or an
+      // old edition would replace a newer one.
+      ...(posted === undefined ? {} : { isWanted: () => existsSync(posted), isWatched: true }),
+      collections: [],
+      ...askedOf(
+        online,
+        await Promise.all(
+          files.map((file, at) => openLocalFile(file, { name: sourceName(file, at), names: options.names })),
+        ),
+      ),
+    }),
+  };
+}
+
+function budgetOf(online: Online | null): Pick<IngestPlan, 'budgetLeft'> {
+  if (online === null) return {};
+  const { budgets, clock } = online.open;
+  return { budgetLeft: (source) => budgets.remaining(source, clock.now()) };
+}
+
+/** Local sources first, then networked ones. */
+function askedOf(online: Online | null, files: readonly MetadataSource[] = []) {
+  if (online === null) return { sources: files };
+  const { open, depth, citations, limits } = online;
+  return { sources: [...files, ...open.sources], depth, citations, limits };
+}
+
+/** Sources carry the name of their file: it stands with every citation that they assert. */
+export function sourceName(file: string, at: number): string {
+  const name = fold(basename(file, extname(file))).replaceAll(' ', '-');
+  return at === 0 ? 'bundled' : name === '' || name === 'bundled' ? `file-${at}` : name;
+}
+
+interface GivenOptions {
+  readonly format?: string | undefined;
+  readonly online?: Online | null;
+  readonly allowPrivate?: boolean;
+}
+
+/** Each list once, however often it is named; identifiers together are one list. */
+async function readGivenLists(names: readonly string[], options: GivenOptions): Promise<ListText[]> {
+  const given = new Map<string, ListText>();
+  const keys: string[] = [];
+  for (const name of names) {
+    const key = namedIdentifier(name);
+    if (key !== null) keys.push(key);
+    else {
+      const list = await readGivenList(name, options);
+      given.set(list.origin, list);
+    }
+  }
+  return [...given.values(), ...(keys.length === 0 ? [] : [identifierList(keys)])];
+}
+
+const isAddress = (name: string) => /^https?:\/\//i.test(name);
+
+/** A DOI, an arXiv id, an OpenAlex id, or the address of a paper's page: whatever names a paper and no list. */
+function namedIdentifier(name: string): string | null {
+  if (name === '-' || existsSync(name)) return null;
+  if (!isAddress(name)) return parseIdentifier(name);
+  const [key] = identifierKeys(linkIdentifiers(name).identifiers);
+  return key ?? null;
+}
+
+async function readGivenList(name: string, { format, online, allowPrivate }: GivenOptions): Promise<ListText> {
+  if (name === '-') return standardInputList(format);
+  if (isAddress(name)) {
+    if (online?.offline === true) {
+      throw new StemmaError('source-unavailable', `${name} was not fetched: this run is offline.`, {
+        hint: 'Download the list and pass the file, or run without --offline and STEMMA_OFFLINE.',
+      });
+    }
+    const allowed = allowPrivate === true ? { permits: () => true, plainHttp: true } : {};
+    return fetchedList(name, { format, userAgent: `Stemma/${packageVersion()}`, ...allowed });
+  }
+  return readListFile(name, { format });
+}
+
+async function readBibliographyText(path: string): Promise<string> {
+  return readFile(path, 'utf8').catch((cause: NodeJS.ErrnoException) => {
+    if (cause.code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
+    throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
+  });
+}
+
+/** A list that was sent to the server as text, or by its address. */
+async function readPostedList(path: string, options: GivenOptions): Promise<ListText> {
+  const posted = await readPosted(path);
+  const isList = posted.url !== undefined && !isPaperAddress(posted.url);
+  return isList ? readGivenList(posted.url, options) : postedList(posted);
+}
+
+export async function standardInputList(format?: string): Promise<ListText> {
+  return textList(await readStandardInput(), '-', 'standard input', { format });
+}
+
+async function readStandardInput(): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
+  return Buffer.concat(chunks);
+}
+
+export interface PlanOptions {
+  /** Also when the same inputs were ingested before. */
+  readonly always: boolean;
+  readonly home: string;
+  readonly onEvent: (event: IngestEvent) => void;
+  readonly signal: AbortSignal;
+}
+
+/** @returns null when everything was in already */
+export function executePlan(stores: Stores, plan: IngestPlan, options: PlanOptions): Promise<IngestReport | null> {
+  const { always, home, signal } = options;
+  let { onEvent } = options;
+  const request = async () => {
+    const asked = { ...(await plan.request()), home };
+    onEvent = withPace(withRequests(options.onEvent, asked.sources, Date.now, plan.budgetLeft), Date.now);
+    return asked;
+  };
+  return runInputs(stores, plan.inputs, request, {
+    now: () => new Date(),
+    always,
+    onEvent: (event) => onEvent(event),
+    signal,
+  });
+}
