@@ -1,5 +1,6 @@
 /** The one way from a list's text to its entries, whatever its format. */
 import { readBibtexList } from './bibtex/bibtex.ts';
+import { citationJs } from './csl/citation-js.ts';
 import { readCslJsonList } from './csl-json/csl-json.ts';
 import { detectFormat, type ListFormat } from './detect-format.ts';
 import type { ReadListResult } from './entry/read-item.ts';
@@ -36,5 +37,6 @@ export function readListText(
   const { name } = options;
   // Load them before the time limit begins, which could otherwise stop a module half loaded.
   if (format === 'markdown' || format === 'html') markupParsers();
+  if (format === 'bibtex' || format === 'ris') citationJs();
   return { ...readWithinLimits(name, text.length, () => readers[format](text, { name })), format };
 }

@@ -29,12 +29,12 @@ interface CitationJs {
 let loaded: CitationJs | undefined;
 let commands: ReadonlySet<string> | undefined;
 
-function citationJs(): CitationJs {
+export function citationJs(): CitationJs {
   if (loaded === undefined) {
     const require = createRequire(import.meta.url);
-    loaded = require('@citation-js/core') as CitationJs;
     require('@citation-js/plugin-bibtex');
     require('@citation-js/plugin-ris');
+    loaded = require('@citation-js/core') as CitationJs;
   }
   return loaded;
 }
