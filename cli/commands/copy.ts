@@ -8,10 +8,10 @@ import { followIfThere, openLibrary, type Stores } from '../../ingest/index.ts';
 import { showProgress } from '../text/progress.ts';
 import { counted } from '../text/report.ts';
 
-/** A graph of an earlier Stemma that lies at the address is replaced. */
+/** A graph of another version may be the only copy of its data, so it is deleted only with `replace`. */
 export async function copyCommand(
   store: string | undefined,
-  { files }: { readonly files?: string } = {},
+  { files, replace = false }: { readonly files?: string; readonly replace?: boolean } = {},
 ): Promise<void> {
   if (store === undefined && files === undefined) {
     throw new StemmaError('wrong-use', 'stemma copy needs the address of a Neo4j server, or --files with a folder.');
@@ -21,7 +21,7 @@ export async function copyCommand(
   // The library's own file can always hold the graph: files are written from there.
   const opened =
     files === undefined
-      ? library.alone('following', () => openConfiguredStore(config, { create: true, replace: true }))
+      ? library.alone('following', () => openConfiguredStore(config, { create: true, replace }))
       : openStore(config.library);
   const graph = await opened.catch((error: unknown) => {
     library.close();

@@ -18,7 +18,8 @@ export function addUpkeep(program: Command): void {
   program
     .command('copy')
     .argument('[store]', 'bolt:// or neo4j:// address')
-    .description('fill a Neo4j graph from the library, in place of one that an earlier Stemma left there')
+    .description('fill a Neo4j graph from the library')
+    .option('--replace', 'delete the graph that is there, even if the library cannot restore it')
     .option('--files <folder>', 'write files for neo4j-admin instead, which fills large graphs faster, and say how')
     .addHelpText(
       'after',

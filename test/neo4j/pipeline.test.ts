@@ -77,16 +77,18 @@ describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
     expect(there).toEqual(here);
   });
 
-  it('names the command that fills a graph of an earlier Stemma again, and the command does', async () => {
+  it('deletes a graph of an earlier Stemma only with --replace', async () => {
     const driver = connect(server);
     await clearDatabase(driver);
-    await driver.executeQuery("CREATE (:Meta {id: 'stemma', schema: 1})");
-    await driver.close();
+    await driver.executeQuery("CREATE (:Meta {id: 'stemma', schema: 1}), (:Paper {id: 'only-here'})");
     const before = await runCli(['stats'], { home, env: neo4j });
     expect(before).toMatchObject({ code: 1, stderr: expect.stringContaining(`stemma copy ${server.url}`) });
     const { STEMMA_STORE: _, ...account } = neo4j;
+    expect(await runCli(['copy', server.url], { home, env: account })).toMatchObject({ code: 1 });
+    expect((await driver.executeQuery("MATCH (p:Paper {id: 'only-here'}) RETURN p")).records).toHaveLength(1);
+    await driver.close();
     // Two at once: the second waits, where it would clear what the first has written.
-    const copies = ['first', 'second'].map(() => runCli(['copy', server.url], { home, env: account }));
+    const copies = ['first', 'second'].map(() => runCli(['copy', server.url, '--replace'], { home, env: account }));
     for (const { code, stderr } of await Promise.all(copies)) expect(code, stderr).toBe(0);
     expect(await runCli(['doctor'], { home, env: neo4j })).toMatchObject({ code: 0, stdout: 'Nothing is wrong.\n' });
     const [here, there] = [

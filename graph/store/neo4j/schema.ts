@@ -101,7 +101,7 @@ function otherVersion(location: string, version: number): StemmaError {
     });
   }
   return new StemmaError('not-supported', `${location} holds a graph of an earlier Stemma (schema ${version}).`, {
-    hint: `Fill it again from the library: stemma copy ${location}`,
+    hint: `It may be the only copy of its lists, and was left unchanged. To delete it: stemma copy ${location} --replace`,
   });
 }
 
