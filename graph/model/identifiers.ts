@@ -59,6 +59,36 @@ function plausibleMonth(digits: string): boolean {
   return month >= 1 && month <= 12;
 }
 
+const labelledNumbers = [
+  ['pmid', /[[(]?\b(?:(?:PubMed )?PMID ?[:=#]?|PubMed ?ID ?:?|PubMed ?:) {0,3}([1-9]\d{0,8})\b[\])]?/gi],
+  ['pmcid', /[[(]?\b(?:(?:PubMed Central )?PMCID ?:? {0,3}(?:PMC)?|PMC(?=\d{5}))([1-9]\d{0,8})\b[\])]?/gi],
+  ['corpusid', /[[(]?\b(?:Corpus ?ID|S2CID) ?:? {0,3}([1-9]\d{0,9})\b[\])]?/gi],
+] as const;
+
+/** Finds identifiers that are a number behind a label: `PMID: 22745249`, `PMC6286148`, `S2CID 13756489`. */
+export function findLabelledNumbers(text: string): Identifiers {
+  const found: { [scheme in Scheme]?: string } = {};
+  if (!/pm[ic]|pubmed|corpus|s2cid/i.test(text)) return found;
+  for (const [scheme, pattern] of labelledNumbers) {
+    const [first] = text.matchAll(pattern);
+    if (first !== undefined) found[scheme] = `${scheme === 'pmcid' ? 'PMC' : ''}${first[1]}`;
+  }
+  return found;
+}
+
+/** Removes what `findLabelledNumbers` finds. */
+export function withoutLabelledNumbers(text: string): string {
+  return labelledNumbers.reduce((rest, [, pattern]) => rest.replace(pattern, ''), text);
+}
+
+/**
+ * Like `parseIdentifier`, for text that must name a paper: a number alone is then a PMID, as PubMed exports them.
+ * Numbers of up to four digits are left out, since they are more often years or pages.
+ */
+export function parsePaperIdentifier(text: string): string | null {
+  return /^[1-9]\d{4,7}$/.test(text.trim()) ? toKey('pmid', text.trim()) : parseIdentifier(text);
+}
+
 /** `scheme:value`, the form in which ids stand in the graph, in URLs and in exports. */
 export function toKey(scheme: Scheme, value: string): string {
   return `${scheme}:${value}`;
@@ -81,20 +111,10 @@ export function identifierKeys(identifiers: Identifiers): string[] {
 export function parseIdentifier(text: string): string | null {
   const trimmed = text.trim();
   if (/^title:[0-9a-f]{16}$/i.test(trimmed)) return trimmed.toLowerCase();
-  const scheme = /^([a-z0-9]+):(?!\/\/)(.+)$/i.exec(trimmed);
-  const name = scheme?.[1]?.toLowerCase();
-  const rest = scheme?.[2]?.trim() ?? '';
-  if (
-    name === 'openalex' ||
-    name === 's2' ||
-    name === 'dblp' ||
-    name === 'acm' ||
-    name === 'pmid' ||
-    name === 'pmcid'
-  ) {
-    return canonical(name, rest);
-  }
-  if (name === 'corpusid' || name === 'openreview' || name === 'acl') return canonical(name, rest);
+  const [numbered] = identifierKeys(findLabelledNumbers(trimmed));
+  if (numbered !== undefined && /^[\s.,;]*$/.test(withoutLabelledNumbers(trimmed))) return numbered;
+  const [, name, value] = /^(openalex|s2|dblp|acm|openreview|acl):(?!\/\/)\s*(\S+)$/i.exec(trimmed) ?? [];
+  if (value !== undefined) return canonical(name!.toLowerCase() as Scheme, value);
   const arxiv = parseArxivId(trimmed);
   if (arxiv !== null) return toKey('arxiv', arxiv);
   const doi = parseDoi(trimmed);
@@ -111,8 +131,8 @@ export function parseIdentifier(text: string): string | null {
   return s2 === null ? null : toKey('s2', s2[1]!.toLowerCase());
 }
 
-function canonical(scheme: Scheme, value: string): string | null {
-  if (value === '') return null;
+function canonical(scheme: Scheme, value: string): string {
+  if (scheme === 'acl') return toKey(scheme, /^\d/.test(value) ? value.toLowerCase() : value.toUpperCase());
   if (scheme === 'openalex') return toKey(scheme, value.replace(/^.*\//, '').toUpperCase());
   if (scheme === 's2') return toKey(scheme, value.toLowerCase());
   return toKey(scheme, value);

@@ -1,12 +1,12 @@
 /** What a source of metadata can be asked, whatever stands behind it: a file, the graph itself, an API. */
-import type { IdScheme } from '../../graph/model/identifiers.ts';
+import type { Scheme } from '../../graph/model/identifiers.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { LookUpKey } from './look-up-key.ts';
 import type { SourcePlanner } from './source-planner.ts';
 
 export interface SourceCapabilities {
-  /** Identifier schemes that `lookUp` understands. */
-  readonly identifiers: readonly IdScheme[];
+  /** Identifier schemes that `lookUp` understands, the surest first. */
+  readonly identifiers: readonly Scheme[];
   /** It knows under which links and short names papers are asked for. */
   readonly knowsNames: boolean;
   readonly titleSearch: boolean;

@@ -1,5 +1,11 @@
 /** A citation's text made ready for reading: words put together again, identifiers and addresses taken out. */
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import {
+  findLabelledNumbers,
+  type Identifiers,
+  parseArxivId,
+  parseDoi,
+  withoutLabelledNumbers,
+} from '../../../graph/model/identifiers.ts';
 
 export interface CleanText {
   readonly text: string;
@@ -16,10 +22,12 @@ const accessed = /[[(]?\b(?:accessed|retrieved|last (?:accessed|visited)|online;
 const writtenDoi = /\b(?:doi\s*[:.]?\s*)?10\.\d{4,9}\/(?:\(sici\)[^\s"]+|[^\s"<>]+)/gi;
 const writtenArxiv = /\b(?:arxiv\s*(?:preprint)?\s*:?\s*)?arxiv\s*:\s*([\w.-]+(?:\/\d{7})?)(?:\s*\[[\w.-]+\])?/gi;
 
-/** Whether the text is an arXiv number or a DOI and nothing else. */
+/** Whether the text is an arXiv number, a DOI or a PMID and nothing else. */
 export function isIdentifier(text: string): boolean {
   if (text.length > longestCitation) return false;
-  const rest = text.replace(/\b(?:arxiv:\s*[\w./-]+|(?:doi:\s*)?10\.\d{4,9}\/\S+)/gi, '').replace(/\bdoi\b/i, '');
+  const rest = withoutLabelledNumbers(text)
+    .replace(/\b(?:arxiv:\s*[\w./-]+|(?:doi:\s*)?10\.\d{4,9}\/\S+)/gi, '')
+    .replace(/\bdoi\b/i, '');
   return rest.length < text.length && !/[\p{L}\p{N}]/u.test(rest);
 }
 
@@ -75,10 +83,7 @@ function withoutIdentifiers(written: string): {
   const arxivLink = urls.filter((url) => /arxiv\.org/.test(url)).map((url) => parseArxivId(url));
   const arxiv =
     [...arxivText, ...arxivLink].find((found) => found !== null) ?? (doi === undefined ? null : parseArxivId(doi));
-  const text = written
-    .replace(address, ' ')
-    .replace(accessed, ' ')
-    .replace(writtenDoi, ' ')
+  const text = withoutLabelledNumbers(written.replace(address, ' ').replace(accessed, ' ').replace(writtenDoi, ' '))
     .replace(/\s+/g, ' ')
     .replace(/(?:\s*[,;]?\s*\b(?:doi|url|https?)\b:?)+[\s.,]*$/i, '')
     .replace(bareHost, '')
@@ -86,6 +91,7 @@ function withoutIdentifiers(written: string): {
   return {
     text,
     identifiers: {
+      ...findLabelledNumbers(written),
       ...(doi === undefined || parseArxivId(doi) !== null ? {} : { doi }),
       ...(arxiv === undefined || arxiv === null ? {} : { arxiv }),
     },

@@ -1,5 +1,5 @@
 /** What the links of a mention add to it: identifiers, and year and venue when the text states none. */
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { findLabelledNumbers, type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import type { EntryLink } from '../../../graph/model/reading-list.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import type { CitationReading, PaperMention } from './read-item.ts';
@@ -53,5 +53,9 @@ function textIdentifiers(text: string): Identifiers {
   // A number alone is one too: "1706.03762".
   const arxivId = parseArxivId(arxiv ?? text.trim());
   const doi = /\b10\.\d{4,9}\/\S+/.test(text) ? parseDoi(text) : null;
-  return { ...(arxivId === null ? {} : { arxiv: arxivId }), ...(doi === null ? {} : { doi }) };
+  return {
+    ...findLabelledNumbers(text),
+    ...(arxivId === null ? {} : { arxiv: arxivId }),
+    ...(doi === null ? {} : { doi }),
+  };
 }

@@ -2,7 +2,7 @@
  * Reads a list in plain text: on each line an identifier, an address, a printed reference, or a title. Numbered references
  * may go over several lines; a line that ends in a colon, or is underlined, is a heading.
  */
-import { type Identifiers, parseArxivId, parseIdentifier } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, parseArxivId, parsePaperIdentifier } from '../../../graph/model/identifiers.ts';
 import { isIdentifier } from '../citation/clean-text.ts';
 import { readCitation } from '../citation/read-citation.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
@@ -98,8 +98,8 @@ export function readTextLine(line: number, written: string): BibliographicEntry 
   const text = written.slice(0, longestLine).replace(marker, '').trim();
   const url = address.exec(text)?.[1];
   const key =
-    isIdentifier(text) || parseArxivId(text) !== null || /^(?:W\d+|[a-z0-9]+:\S+)$/i.test(text)
-      ? parseIdentifier(text)
+    isIdentifier(text) || parseArxivId(text) !== null || /^(?:W?\d+|[a-z0-9]+:\S+)$/i.test(text)
+      ? parsePaperIdentifier(text)
       : null;
   const identified = url === undefined ? identifiersOf(key) : linkIdentifiers(url).identifiers;
   if (url !== undefined || key !== null) {

@@ -27,7 +27,7 @@ const longestMs = 30_000;
 
 export class SemanticScholarSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
-    identifiers: ['doi', 'arxiv', 's2'],
+    identifiers: ['doi', 'arxiv', 's2', 'pmid', 'pmcid', 'acl', 'corpusid'],
     knowsNames: false,
     titleSearch: true,
     references: true,
@@ -162,7 +162,10 @@ export class SemanticScholarSource extends ApiSource {
   }
 }
 
+const prefixes: Readonly<Record<string, string>> = { s2: '', corpusid: 'CorpusId:' };
+
+/** A key as the API spells it: `DOI:…`, `PMID:…`, and `PMCID:` with the number alone. */
 function paperId(key: LookUpKey): string {
-  if (key.startsWith('doi:')) return `DOI:${idIn(key)}`;
-  return key.startsWith('arxiv:') ? `ARXIV:${idIn(key)}` : idIn(key);
+  const scheme = key.slice(0, key.indexOf(':'));
+  return `${prefixes[scheme] ?? `${scheme.toUpperCase()}:`}${idIn(key).replace(/^PMC/, '')}`;
 }

@@ -2,7 +2,7 @@
  * What the sources behind an API have in common: records and reference lists that came stay in memory, each key is asked
  * for once, and a question without an answer is noted instead of thrown, so that one host's failure costs only its part.
  */
-import { type IdScheme, identifierKeys } from '../../../graph/model/identifiers.ts';
+import { type IdScheme, identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import type { Answer, ApiClient } from '../http/api-client.ts';
 import type { ApiRequest } from '../http/api-request.ts';
@@ -186,7 +186,7 @@ export abstract class ApiSource implements MetadataSource {
         ),
       influence: (works) => plannedAsking(this.influenceRequests(works), policy),
       works: (count) => {
-        const [scheme] = this.capabilities.identifiers.toReversed();
+        const scheme = idSchemes.findLast((one) => this.capabilities.identifiers.includes(one));
         const keys =
           scheme === undefined ? [] : Array.from({ length: Math.ceil(count) }, (_, at) => exampleKey(scheme, at));
         return plannedAsking(
