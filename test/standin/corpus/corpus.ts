@@ -14,6 +14,8 @@ export interface Reference {
   readonly venue?: string | null;
   readonly doi?: string;
   readonly arxiv?: string;
+  /** The sentences that cite it, as Semantic Scholar reports them. */
+  readonly contexts?: readonly string[];
 }
 
 /** A paper as a test or a file describes it. */
@@ -28,7 +30,10 @@ export interface Entry extends Reference {
 }
 
 export interface StandinPaper
-  extends Omit<Required<Entry>, 'raw' | 'doi' | 'arxiv' | 'abstract' | 'retracted' | 'withdrawn' | 'references'> {
+  extends Omit<
+    Required<Entry>,
+    'raw' | 'contexts' | 'doi' | 'arxiv' | 'abstract' | 'retracted' | 'withdrawn' | 'references'
+  > {
   readonly index: number;
   readonly abstract: string | null;
   readonly retracted: boolean;
@@ -44,6 +49,8 @@ export interface StandinPaper
   readonly references: readonly (Reference & { readonly cited: number | null })[];
   /** False when only references know it. */
   readonly full: boolean;
+  /** The real OpenAlex record, for a paper that was made from one. */
+  readonly work?: Readonly<Record<string, unknown>>;
 }
 
 /** What is cited and has no entry becomes a paper too: the real services know nearly everything. */
@@ -82,7 +89,7 @@ function namesOf({ doi, arxiv, title = '', authors = [] }: Reference): string[] 
   ];
 }
 
-function toPaper(entry: Entry, index: number): Omit<StandinPaper, 'references' | 'full'> {
+export function toPaper(entry: Entry, index: number): Omit<StandinPaper, 'references' | 'full'> {
   const { title, authors = [], year = null, venue = null, type = 'paper-conference', doi, arxiv } = entry;
   const series = type === 'article-journal' ? 'journals' : 'conf';
   return {
@@ -140,6 +147,11 @@ export class Corpus {
   /** Papers that cite it (newer). */
   citations({ index }: StandinPaper): StandinPaper[] {
     return [...(this.#citations.get(index) ?? [])];
+  }
+
+  /** Citations worldwide: more than the corpus has, where a real record says so. */
+  citationCount(paper: StandinPaper): number {
+    return Math.max(Number(paper.work?.cited_by_count ?? 0), this.#citations.get(paper.index)?.size ?? 0);
   }
 
   /** Papers whose titles hold every word. */

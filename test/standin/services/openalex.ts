@@ -86,8 +86,9 @@ class Works {
       ? this.#corpus.withTitle(query.get('search.title')!)
       : this.#filtered(query.get('filter') ?? '');
     if (!Array.isArray(found)) return found;
-    const cited = (paper: StandinPaper) => this.#corpus.citations(paper).length;
-    const sorted = found.filter((paper) => this.#has(paper)).sort((a, b) => cited(b) - cited(a) || a.index - b.index);
+    const isByDate = query.get('sort') === 'publication_date:desc';
+    const rank = (paper: StandinPaper) => (isByDate ? (paper.year ?? 0) : this.#corpus.citationCount(paper));
+    const sorted = found.filter((paper) => this.#has(paper)).sort((a, b) => rank(b) - rank(a) || a.index - b.index);
     const perPage = Number(query.get('per_page') ?? 25);
     const from = (Number(query.get('page') ?? 1) - 1) * perPage;
     const results = sorted.slice(from, from + perPage).map((paper) => this.write(paper));
@@ -98,6 +99,12 @@ class Works {
     const { ids, title, year, authors, venue, type, abstract } = paper;
     const doi = this.#doi(paper);
     const references = this.#references(paper);
+    const links = {
+      referenced_works: references,
+      referenced_works_count: references.length,
+      cited_by_count: this.#corpus.citationCount(paper),
+    };
+    if (paper.work !== undefined) return { ...paper.work, ...links };
     const copies = ids.arxiv === null ? [] : [arxivCopy(ids.arxiv)];
     const published = { id: doi === null ? null : `doi:${doi}`, source: null, raw_source_name: venue };
     return {
@@ -113,9 +120,7 @@ class Works {
       best_oa_location: copies[0] ?? null,
       locations: [published, ...copies],
       abstract_inverted_index: abstract === null ? null : Object.fromEntries([[abstract, [0]]]),
-      referenced_works: references,
-      referenced_works_count: references.length,
-      cited_by_count: this.#corpus.citations(paper).length,
+      ...links,
       is_retracted: paper.retracted,
       biblio: { volume: null, issue: null, first_page: '1', last_page: '12' },
       primary_topic: { display_name: 'Distributed systems and fault tolerance' },
@@ -124,6 +129,11 @@ class Works {
   }
 
   #filtered(filter: string): StandinPaper[] | Answer {
+    const [, rest, fromYear] = /^(.*),from_publication_date:(\d{4})-\d\d-\d\d$/.exec(filter) ?? [];
+    if (rest !== undefined) {
+      const found = this.#filtered(rest);
+      return Array.isArray(found) ? found.filter(({ year }) => (year ?? 0) >= Number(fromYear)) : found;
+    }
     const [, field = '', text = ''] = /^([\w.]+):(.*)$/.exec(filter) ?? [];
     const values = text.split('|');
     if (values.length > mostValues || text.includes(',')) return bad(`Invalid query parameter in ${field}.`);
@@ -135,9 +145,10 @@ class Works {
     }
     if (field !== 'cites') return notCovered(`OpenAlex's filter ${field}`);
     const citing = known(values).flatMap((paper) => this.#corpus.citations(paper).map((other) => ({ paper, other })));
-    return citing
+    const linked = citing
       .filter(({ paper, other }) => this.#references(other).includes(`${site}/${paper.ids.openalex}`))
       .map(({ other }) => other);
+    return [...new Set(linked)];
   }
 
   #has(paper: StandinPaper): boolean {
@@ -157,7 +168,10 @@ class Works {
       .filter((cited) => cited.ids.doi !== null || !this.#holes.hit('openalexUnlinked', cited, paper))
       .filter((cited) => this.#has(cited))
       .map(({ ids }) => ids.openalex);
-    const lost = linked.length > 0 && paper.index % 40 === 7 ? [deletedWork, `W4${paper.ids.openalex.slice(2)}`] : [];
+    const lost =
+      paper.work === undefined && linked.length > 0 && paper.index % 40 === 7
+        ? [deletedWork, `W4${paper.ids.openalex.slice(2)}`]
+        : [];
     return [...linked, ...lost].sort().map((id) => `${site}/${id}`);
   }
 }

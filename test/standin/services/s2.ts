@@ -83,13 +83,13 @@ function toPaper(paper: StandinPaper, { fields, ...known }: Known & { readonly f
   const whole = {
     ...cited(paper),
     publicationDate: null,
-    journal: paper.venue === null ? null : { name: paper.venue, pages: '1 - 12' },
+    journal: paper.venue === null || paper.work !== undefined ? null : { name: paper.venue, pages: '1 - 12' },
     publicationTypes: paper.type === 'article-journal' ? ['JournalArticle'] : ['Conference'],
     referenceCount: paper.references.length,
-    citationCount: corpus.citations(paper).length,
+    citationCount: corpus.citationCount(paper),
     abstract: paper.abstract,
     openAccessPdf: { url: '' },
-    tldr: paper.full ? { text: `It is about this: ${paper.title}.` } : null,
+    tldr: paper.full && paper.work === undefined ? { text: `It is about this: ${paper.title}.` } : null,
   };
   const references = [...fields].some((field) => field.startsWith('references.'))
     ? { references: (rowsOf(paper, known) ?? []).map(({ citedPaper }) => citedPaper) }
@@ -131,8 +131,9 @@ function rowsOf(paper: StandinPaper, { corpus, holes }: Known) {
     const citedPaper = isLinked
       ? cited(other)
       : unlinked({ ...reference, title: reference.title ?? other?.title ?? '' });
-    // Every third is named once, the next twice, the next only in the list.
-    const contexts = Array.from({ length: (at + 1) % 3 }, () => 'As in [1], we …');
+    // Every third is named once, the next twice, the next only in the list. Real papers get no made-up sentences.
+    const madeUp = paper.work === undefined ? (at + 1) % 3 : 0;
+    const contexts = reference.contexts ?? Array.from({ length: madeUp }, () => 'As in [1], we …');
     const intents = contexts.length === 0 ? [] : [at % 2 === 0 ? 'methodology' : 'background'];
     return [{ contexts, intents, isInfluential: contexts.length === 2, citedPaper }];
   });
