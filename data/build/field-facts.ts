@@ -67,7 +67,7 @@ export function fieldFacts(
 }
 
 export function notesOf({ adds, topics, level, read }: PaperNote): NotesOfPaper {
-  return { adds, topics, level, ...(read.length === 0 ? {} : { read }) };
+  return { adds, addsSource: 'model', topics, level, ...(read.length === 0 ? {} : { read }) };
 }
 
 /**

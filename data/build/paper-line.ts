@@ -18,7 +18,7 @@ export interface ReferenceLine extends Pick<Influence, 'mentions' | 'where' | 'h
   readonly identifiers?: Identifiers;
 }
 
-export type NotesOfPaper = Pick<ReaderNotes, 'adds' | 'topics' | 'level' | 'read'>;
+export type NotesOfPaper = Pick<ReaderNotes, 'adds' | 'addsSource' | 'topics' | 'level' | 'read'>;
 
 export interface PaperLine extends NotesOfPaper, Pick<ReaderNotes, 'pages' | 'words'> {
   /** Unique in the file and stable: the hand-written names refer to it. */

@@ -1,7 +1,8 @@
 /** Papers and citations as answers show them. */
 import { z } from 'zod';
-import { citationKinds, mentionPlaces } from '../model/citation.ts';
+import { citationKinds, mentionPlaces, quoteSources } from '../model/citation.ts';
 import { aliasSchemes, idSchemes, type Scheme } from '../model/identifiers.ts';
+import { summarySources } from '../model/summary.ts';
 import type { Answer } from './answer.ts';
 import { entryKind, entryLink } from './entry-parts.ts';
 
@@ -27,8 +28,16 @@ const paperFields = {
   referencesStatus: z
     .enum(['known', 'partial', 'none-reported', 'unknown'])
     .describe('What is known of its own reference list'),
-  counts: z.strictObject({ references: z.int().min(0), citations: z.int().min(0) }).describe('Inside this graph'),
+  counts: z.strictObject({
+    references: z.int().min(0).describe('Inside this graph'),
+    citations: z.int().min(0).describe('Inside this graph'),
+    worldwide: z.int().min(0).exactOptional().describe('Citations as the sources count them; absent when none does'),
+  }),
   adds: z.string().exactOptional().describe('One sentence on what it added'),
+  addsSource: z
+    .enum(summarySources)
+    .exactOptional()
+    .describe("Origin of `adds`: a language model, the abstract, or Semantic Scholar's TLDR"),
   topics: z.array(z.string()).exactOptional().describe('Plain names, the main one first'),
   level: z.literal([1, 2, 3]).exactOptional().describe('1 easy, 3 hard'),
   pages: z.int().exactOptional(),
@@ -99,6 +108,10 @@ export const citation = z
     influential: z.boolean().exactOptional().describe("Semantic Scholar's judgement"),
     how: z.enum(citationKinds).exactOptional().describe('What the citing paper does with the cited one'),
     takes: z.string().exactOptional().describe('What it takes from the cited paper, in a few words'),
+    quote: z
+      .strictObject({ text: z.string(), source: z.enum(quoteSources), page: z.int().exactOptional() })
+      .exactOptional()
+      .describe('A sentence in which the citing paper cites the other, word for word'),
   })
   .meta({ id: 'Citation', description: '`citing` CITES `cited`. What is absent is unknown' });
 

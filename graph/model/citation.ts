@@ -22,9 +22,20 @@ export interface Influence {
   readonly how?: CitationKind;
   /** What the citing paper takes from the cited one, in a few words. */
   readonly takes?: string;
+  readonly quote?: Quote;
 }
 
-const influenceFields = ['mentions', 'where', 'intents', 'influential', 'how', 'takes'] as const;
+export const quoteSources = ['pdf', 's2'] as const;
+
+/** A sentence in which the citing paper cites the other, word for word. */
+export interface Quote {
+  readonly text: string;
+  readonly source: (typeof quoteSources)[number];
+  /** Page of the PDF, from 1. */
+  readonly page?: number;
+}
+
+const influenceFields = ['mentions', 'where', 'intents', 'influential', 'how', 'takes', 'quote'] as const;
 
 /** The members of `Influence` that are known; undefined when none is. */
 export function influenceOf(citation: { readonly [field in keyof Influence]: unknown }): Influence | undefined {

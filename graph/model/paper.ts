@@ -77,7 +77,7 @@ export interface PrintDetails {
 export interface ReaderNotes {
   /** One sentence on what it added. */
   readonly adds?: string;
-  /** Who wrote that sentence, where it must be named. */
+  /** Who wrote that sentence: `model`, `Semantic Scholar`; absent for the user's own. */
   readonly addsSource?: string;
   /** Plain names of subjects, the main one first. */
   readonly topics?: readonly string[];
@@ -110,6 +110,8 @@ export interface StoredPaper {
   readonly referencesStatus: ReferencesStatus;
   /** How many references a source says the paper has; null when none says. */
   readonly reportedReferenceCount: number | null;
+  /** How many works cite it worldwide: the highest count of any source. */
+  readonly reportedCitationCount?: number;
   /** A source says that it was retracted or withdrawn; absent when none does. */
   readonly retracted?: true;
   readonly print?: PrintDetails;
@@ -143,6 +145,8 @@ export interface PaperRecord {
   readonly provenance: string | null;
   readonly referencesStatus: ReferencesStatus;
   readonly reportedReferenceCount: number | null;
+  /** How many works cite it, as the source counts. */
+  readonly reportedCitationCount?: number;
   /** The source says that it was retracted or withdrawn. */
   readonly retracted?: true;
   readonly print?: PrintDetails;

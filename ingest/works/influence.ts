@@ -28,6 +28,7 @@ export function combineInfluence(references: readonly Told[]): Influence {
     ...members(firstWith('intents'), ['intents']),
     ...members(firstWith('influential'), ['influential']),
     ...members(firstWith('how') ?? firstWith('takes'), ['how', 'takes']),
+    ...members(firstWith('quote'), ['quote']),
   };
 }
 
@@ -52,5 +53,9 @@ function ofOneList(told: readonly Influence[]): Influence {
     ...(judged.length === 0 ? {} : { influential: judged.includes(true) }),
     ...(described?.how === undefined ? {} : { how: described.how }),
     ...(described?.takes === undefined ? {} : { takes: described.takes }),
+    ...members(
+      told.find(({ quote }) => quote !== undefined),
+      ['quote'],
+    ),
   };
 }

@@ -15,11 +15,12 @@ export function combinePrint(records: readonly SourceRecord[]): { print?: PrintD
   return { print: { ...firstOfEach([first, ...alike].map(({ print }) => print)), ...(isAny ? { more } : {}) } };
 }
 
-/** Each field from the first record that has it. Notes that a person wrote go before those that must name a source. */
+/** Each field from the first record that has it. Notes from a bibliography file go before those of an API. */
 export function combineNotes(records: readonly SourceRecord[]): { notes?: ReaderNotes } {
   const notes = records.flatMap((record) => record.notes ?? []);
   if (notes.length === 0) return {};
-  const isWritten = ({ adds, addsSource }: ReaderNotes) => adds !== undefined && addsSource === undefined;
+  const isWritten = ({ adds, addsSource }: ReaderNotes) =>
+    adds !== undefined && (addsSource === undefined || addsSource === 'model');
   const ranked = [...notes.filter(isWritten), ...notes.filter((one) => !isWritten(one))];
   const { addsSource: _, ...combined } = firstOfEach(ranked);
   const addsSource = ranked.find(({ adds }) => adds !== undefined)?.addsSource;

@@ -66,6 +66,7 @@ function fullPaper(
   ];
   const pick = <T>(value: (record: SourceRecord) => T | null): T | null =>
     own.map(value).find((found) => found !== null) ?? null;
+  const cited = most(own.map(({ reportedCitationCount }) => reportedCitationCount ?? null));
   return {
     id: chooseId(identified, preferred.titleId),
     title: withoutMarkup(first.title).replace(/\s+/g, ' ').trim(),
@@ -81,6 +82,7 @@ function fullPaper(
     status: 'full',
     referencesStatus: bestKnown(own.map(({ referencesStatus }) => referencesStatus)),
     reportedReferenceCount: most(own.map(({ reportedReferenceCount }) => reportedReferenceCount)),
+    ...(cited === null ? {} : { reportedCitationCount: cited }),
     ...(own.some(({ retracted }) => retracted === true) ? { retracted: true } : {}),
     ...combinePrint(own),
     ...combineNotes(own),

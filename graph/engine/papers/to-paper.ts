@@ -1,10 +1,10 @@
 import type { Paper } from '../../answers/paper.ts';
 import type { PaperCounts, ReaderNotes, StoredPaper } from '../../model/paper.ts';
+import { summaryOf } from '../../model/summary.ts';
 
 /** What helps a reader to decide; the number of words only counts in plans. */
-function notesOf({ adds, topics, level, pages, read }: ReaderNotes = {}): Pick<Paper, 'adds' | 'topics' | 'level'> {
+function notesOf({ topics, level, pages, read }: ReaderNotes = {}): Pick<Paper, 'topics' | 'level'> {
   return {
-    ...(adds === undefined ? {} : { adds }),
     ...(topics === undefined ? {} : { topics }),
     ...(level === undefined ? {} : { level }),
     ...(pages === undefined ? {} : { pages }),
@@ -14,6 +14,7 @@ function notesOf({ adds, topics, level, pages, read }: ReaderNotes = {}): Pick<P
 
 /** A stored paper as answers show it. */
 export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
+  const worldwide = stored.reportedCitationCount;
   const shortName = stored.shortNames[0];
   return {
     id: stored.id,
@@ -26,7 +27,8 @@ export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
     identifiers: stored.identifiers,
     status: stored.status,
     referencesStatus: stored.referencesStatus,
-    counts,
+    counts: worldwide === undefined ? counts : { ...counts, worldwide },
+    ...summaryOf(stored),
     ...notesOf(stored.notes),
     ...(stored.retracted === true ? { retracted: true } : {}),
   };

@@ -12,6 +12,7 @@ import {
   citationKinds,
   type MentionPlace,
   mentionPlaces,
+  quoteSources,
 } from '../../model/citation.ts';
 import { fold } from '../../model/folding.ts';
 import { aliasSchemes, idSchemes } from '../../model/identifiers.ts';
@@ -37,6 +38,7 @@ export function paperProperties(paper: StoredPaper): Properties {
     name: paper.shortNames[0] ?? shorten(paper.title, 60),
     year: whole(paper.year),
     reportedReferenceCount: whole(paper.reportedReferenceCount),
+    reportedCitationCount: whole(paper.reportedCitationCount ?? null),
     authors: names,
     orcids: authors.some(({ orcid }) => orcid !== undefined) ? authors.map(({ orcid }) => orcid ?? '') : null,
     authorRoles: authors.some(isMarked) ? authors.map(roleOf) : null,
@@ -110,6 +112,7 @@ export function decodePaper(node: Properties): StoredPaper {
     status: node.status === 'stub' ? 'stub' : unknown.status,
     referencesStatus: oneOf(referencesStatuses, node.referencesStatus) ?? unknown.referencesStatus,
     reportedReferenceCount: number(node.reportedReferenceCount),
+    ...known([['reportedCitationCount', number(node.reportedCitationCount)]]),
     ...(node.retracted === true ? { retracted: true } : {}),
     ...(print === undefined ? {} : { print }),
     ...(notes === undefined ? {} : { notes }),
@@ -131,8 +134,21 @@ function fieldOf(written: string): [string, string][] {
   return name === undefined ? [] : [[name, value!]];
 }
 
-export function citationProperties({ citing: _, cited: __, mentions, ...rest }: Citation): Properties {
-  return mentions === undefined ? rest : { ...rest, mentions: int(mentions) };
+export function citationProperties({ citing: _, cited: __, mentions, quote, ...rest }: Citation): Properties {
+  const flat = known([
+    ['mentions', whole(mentions ?? null)],
+    ['quote', quote?.text],
+    ['quoteSource', quote?.source],
+    ['quotePage', whole(quote?.page ?? null)],
+  ]);
+  return { ...rest, ...flat };
+}
+
+function decodeQuote({ quote, quoteSource, quotePage }: Properties): object | null {
+  const source = oneOf(quoteSources, quoteSource);
+  return text(quote) === null || source === null
+    ? null
+    : { text: quote, source, ...known([['page', number(quotePage)]]) };
 }
 
 export function decodeCitation(citing: string, cited: string, relationship: Properties): Citation {
@@ -143,6 +159,7 @@ export function decodeCitation(citing: string, cited: string, relationship: Prop
     ['influential', typeof relationship.influential === 'boolean' ? relationship.influential : null],
     ['how', oneOf<CitationKind>(citationKinds, relationship.how)],
     ['takes', text(relationship.takes)],
+    ['quote', decodeQuote(relationship)],
   ]);
   return { citing, cited, sources: texts(relationship.sources), ...influence };
 }

@@ -96,7 +96,7 @@ export const cypher = {
   allCitations: citationsWhere('true'),
   /** Asks for the names once: each property that is looked for costs as much as all names. */
   influences: citationsWhere(`any(name IN keys(c)
-        WHERE name IN ['mentions', 'where', 'intents', 'influential', 'how', 'takes'])`),
+        WHERE name IN ['mentions', 'where', 'intents', 'influential', 'how', 'takes', 'quote'])`),
   /** One row a paper; the comprehension streams, where an aggregation would hold the whole graph on the server. */
   topology: `MATCH (a:Paper) WHERE a.id IS NOT NULL
     RETURN id(a) AS handle, a.id AS id, a.year AS year, a.publishedOn AS publishedOn,

@@ -51,7 +51,7 @@ export function readVenue(line: Fields): { venue: string | null; print?: PrintDe
 export function readInfluence(reference: Fields): { influence?: Influence } {
   const { mentions, how } = reference;
   const counted = fieldsOf(mentions);
-  const influence = knownOnly<Required<Influence>>({
+  const influence = knownOnly<Required<Omit<Influence, 'quote'>>>({
     mentions: count(counted.n ?? mentions, 0),
     where: readPlaces(counted.where ?? reference.where),
     intents: texts(reference.intents),

@@ -6,6 +6,7 @@ import type { SourceReference } from '../../evidence.ts';
 import type { MappedRecord } from '../shared/api-source.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
+  citationCount,
   type Drop,
   identifiersOf,
   lastSegment,
@@ -104,6 +105,7 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
       reportedReferenceCount:
         references === null || references.length === 0 ? null : (data.referenced_works_count ?? null),
       ...(data.is_retracted === true ? { retracted: true as const } : {}),
+      ...citationCount(data.cited_by_count),
       ...printOf(data),
       ...topicsOf(data),
     },

@@ -3,10 +3,12 @@ import { z } from 'zod';
 import type { Influence } from '../../../graph/model/citation.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { PaperType, ReferencesStatus } from '../../../graph/model/paper.ts';
+import { chooseQuote } from '../../../graph/model/quote.ts';
 import type { SourceReference } from '../../evidence.ts';
 import type { MappedRecord } from '../shared/api-source.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
+  citationCount,
   type Drop,
   identifiersOf,
   type Mapped,
@@ -51,6 +53,7 @@ const paper = cited.extend({
   tldr: record({ text }),
   openAccessPdf: record({ url: text }),
   referenceCount: number,
+  citationCount: number,
   references: listOrNothing(cited),
 });
 
@@ -118,11 +121,13 @@ export function mapReferencePage(
 /** Without a sentence from the paper's text the flag says nothing: the text was not read. */
 function influenceIn({ contexts, intents, isInfluential }: z.output<typeof row>): { influence?: Influence } {
   if (contexts.length === 0 && intents.length === 0 && isInfluential !== true) return {};
+  const quote = chooseQuote(contexts.map((context) => ({ text: plainText(context) ?? '', source: 's2' as const })));
   return {
     influence: {
       ...(contexts.length === 0 ? {} : { mentions: contexts.length }),
       ...(intents.length === 0 ? {} : { intents: [...new Set(intents)].sort() }),
       ...(typeof isInfluential === 'boolean' ? { influential: isInfluential } : {}),
+      ...(quote === undefined ? {} : { quote }),
     },
   };
 }
@@ -166,6 +171,7 @@ function mapPaper(value: unknown, context: MappingContext, drops: Drop[]): Mappe
       provenance: null,
       referencesStatus: statusOf(references, count),
       reportedReferenceCount: count === null || count === 0 ? null : count,
+      ...citationCount(data.citationCount),
       ...printDetails({ volume: data.journal?.volume, pages: data.journal?.pages }),
       ...(summary === null ? {} : { notes: { adds: summary, addsSource: 'Semantic Scholar' } }),
     },

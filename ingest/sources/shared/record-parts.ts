@@ -125,3 +125,8 @@ export function pageRange(first: string | null | undefined, last: string | null 
   const pages = [first?.trim(), last?.trim()].filter((page) => page);
   return pages.length === 0 ? null : pages.join('-');
 }
+
+/** A source's count of citing works, if it is a possible one. */
+export function citationCount(count: number | null | undefined): { reportedCitationCount?: number } {
+  return typeof count === 'number' && Number.isSafeInteger(count) && count >= 0 ? { reportedCitationCount: count } : {};
+}

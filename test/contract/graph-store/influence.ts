@@ -8,6 +8,7 @@ const papers = ['a', 'b', 'c'].map((id) => storedPaper(id));
 const everything: Influence = {
   ...{ mentions: 3, where: ['introduction', 'design', 'design'], intents: ['background', 'methodology'] },
   ...{ influential: false, how: 'builds-on', takes: 'its quorums' },
+  quote: { text: 'We build on its quorums [3].', source: 'pdf', page: 2 },
 };
 const told: Citation = { ...citation('a', 'b'), ...everything };
 const citations = [told, citation('a', 'c'), { ...citation('b', 'c', ['s2']), mentions: 0, influential: true }];

@@ -21,6 +21,7 @@ const paxos: StoredPaper = storedPaper('doi:10.1145/279227.279229', {
   url: 'https://example.org/p.pdf',
   referencesStatus: 'partial',
   reportedReferenceCount: 15,
+  reportedCitationCount: 2_841,
   print: { volume: '16', issue: '2', pages: '133-169', publisher: 'ACM' },
   notes: {
     ...{ adds: 'Paxos', addsSource: 'Semantic Scholar', topics: ['consensus', 'replication'], level: 3 },

@@ -1,5 +1,6 @@
 /** All that is known of one paper, and every way to go on from it. Takes no room when no paper is open. */
 import { useEffect, useRef } from 'preact/hooks';
+import { summaryOrigins } from '../../../graph/model/summary.ts';
 import type { PaperDetails } from '../../api/client.ts';
 import type { ApiError } from '../../api/request.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -30,6 +31,7 @@ export function PaperPanel() {
       {value.adds !== undefined && (
         <p class="paper-adds" dir="auto">
           {value.adds}
+          {value.addsSource !== undefined && <small class="muted"> ({summaryOrigins[value.addsSource]})</small>}
         </p>
       )}
       <PaperActions details={value} />
