@@ -44,6 +44,7 @@ export {
 export type { PartsMissing } from './pipeline/online/parts-missing.ts';
 export type { OnlinePlan, PlannedStage } from './pipeline/online/plan-online.ts';
 export { planRequest } from './pipeline/online/plan-request.ts';
+export { type PreviewEntry, previewList } from './pipeline/preview-list.ts';
 export { type PruneOptions, type PruneReport, prune } from './pipeline/prune.ts';
 export {
   type FoundPaper,
@@ -70,6 +71,7 @@ export {
   withPace,
   withRequests,
 } from './progress.ts';
+export { listFormats } from './read/formats.ts';
 export { linkIdentifiers } from './read/links/link-identifiers.ts';
 export {
   type BibliographySource,

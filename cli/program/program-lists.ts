@@ -1,6 +1,17 @@
-/** The `lists`, `check` and `prune` commands with their options. */
+/** The `read`, `lists`, `check` and `prune` commands with their options. */
 import type { Command } from 'commander';
 import { storeOption } from './store-option.ts';
+
+export function addRead(program: Command): void {
+  program
+    .command('read')
+    .argument('<files...>', 'files in any format that `ingest` takes; - reads standard input')
+    .description('show what the reader sees in files; uses neither the store nor the network')
+    .option('--format <format>', 'a format or its file ending; detected unless given')
+    .option('--json', 'one JSON object for each paper or other entry, with its references')
+    .addHelpText('after', '\nExamples:\n  stemma read README.md\n  stemma read library.bib --json\n')
+    .action(async (files, options) => (await import('../commands/read.ts')).readCommand(files, options));
+}
 
 export function addLists(program: Command): void {
   const lists = program

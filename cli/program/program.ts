@@ -1,6 +1,6 @@
 /** The `stemma` command with its subcommands and options. The code of each is loaded when it runs. */
 import { Command, Option } from 'commander';
-import { addCheck, addLists, addPrune } from './program-lists.ts';
+import { addCheck, addLists, addPrune, addRead } from './program-lists.ts';
 import { addQuestions } from './program-questions.ts';
 import { addReview, addWhyMerged } from './program-review.ts';
 import { addUpkeep } from './program-upkeep.ts';
@@ -20,6 +20,7 @@ export function createProgram(version: string): Command {
   addStart(program);
   addIngest(program);
   addImport(program);
+  addRead(program);
   addResolve(program);
   addLists(program);
   addCheck(program);
@@ -55,7 +56,7 @@ function addIngest(program: Command): void {
       'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML or plain text: files, addresses, - for standard input; DOIs, arXiv and OpenAlex ids',
     )
     .description('read lists, find their papers, follow their references')
-    .option('--format <format>', 'markdown, bibtex, ris, csl-json, zotero-rdf, html or text; detected unless given')
+    .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')
     .option('--allow-private', 'also fetch lists from private addresses and over plain http')
     .option('--bundled', 'the bundled list, and the bundled collection whole')
     .option('--bibliography <file...>', 'further JSON Lines of papers with references to look things up in')

@@ -48,6 +48,7 @@ export const contents: readonly Section[] = [
       { name: 'api', label: 'HTTP API', generate: apiReference },
       { name: 'settings', label: 'Settings', generate: settingsReference },
       { name: 'files', label: 'Files and formats' },
+      { name: 'limits', label: 'Limits' },
     ],
   },
   { title: 'Explanation', pages: [{ name: 'matching', label: 'How lines find their papers' }] },

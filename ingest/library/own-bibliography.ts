@@ -2,13 +2,14 @@
 import type { Bibliography } from '../../graph/engine/library-view.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { completeBibliography } from '../read/complete-bibliography.ts';
-import { detectFormat, isListFormat } from '../read/detect-format.ts';
+import { storedFormat, textFormats } from '../read/formats.ts';
 import { readListText } from '../read/read-list-text.ts';
 
 /** @returns null for a list whose entries are no records */
-export function ownBibliography({ text, origin, title, format: stored }: ReadingList): Bibliography | null {
-  const format = stored !== undefined && isListFormat(stored) ? stored : detectFormat(text, origin);
-  if (format === 'markdown' || format === 'html' || format === 'text') return null;
+export function ownBibliography(list: ReadingList): Bibliography | null {
+  const { text, title } = list;
+  const format = storedFormat(list);
+  if (textFormats[format].hasRecords !== true) return null;
   const { items } = readListText(text, { name: title, format });
   const references = items.flatMap(({ key, line, mentions: [mention] }) =>
     mention?.record === undefined

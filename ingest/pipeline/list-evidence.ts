@@ -27,6 +27,7 @@ export function evidenceOfList(
 ): Evidence {
   const records: SourceRecord[] = [];
   const references: SourceReference[] = [];
+  const cited: SourceReference[] = [];
   const print = (reference: Omit<SourceReference, 'record' | 'order'>) =>
     references.push({ record: listKey(list), order: references.length + 1, ...reference });
   for (const item of items) {
@@ -38,12 +39,15 @@ export function evidenceOfList(
     }
     if (decision !== undefined || !scholarlyKinds.has(item.kind)) continue;
     for (const [at, mention] of item.mentions.entries()) {
-      if (mention.record !== undefined && mention.title !== '')
-        records.push(toRecord(entryKey(list, item, at), mention.record, title));
-      else if (identifierKeys(mention.identifiers).length > 0) print(toReference(item, mention));
+      if (mention.record !== undefined && mention.title !== '') {
+        const record = toRecord(entryKey(list, item, at), mention.record, title);
+        records.push(mention.references === undefined ? record : { ...record, referencesStatus: 'known' });
+        for (const [index, reference] of (mention.references ?? []).entries())
+          cited.push({ record: record.key, order: index + 1, ...reference });
+      } else if (identifierKeys(mention.identifiers).length > 0) print(toReference(item, mention));
     }
   }
-  return { records, references };
+  return { records, references: references.concat(cited) };
 }
 
 function toRecord(key: string, record: NonNullable<PaperMention['record']>, provenance: string): SourceRecord {

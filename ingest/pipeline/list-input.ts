@@ -6,9 +6,16 @@ import { StemmaError } from '../../graph/model/errors.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { assignListIds } from '../library/list-ids.ts';
 import type { PostedList } from '../library/posted-lists.ts';
-import { detectFormat, isListFormat, type ListFormat, parseListFormat } from '../read/detect-format.ts';
 import { decodeText, longestBibliography } from '../read/entry/decode-text.ts';
 import type { ReadListResult } from '../read/entry/read-item.ts';
+import {
+  binaryFormats,
+  detectFormat,
+  formatOfMediaType,
+  type ListFormat,
+  parseListFormat,
+  storedFormat,
+} from '../read/formats.ts';
 import { linkRole } from '../read/links/link-role.ts';
 import { readListText } from '../read/read-list-text.ts';
 import { type FetchOptions, fetchList } from './fetch/fetch-list.ts';
@@ -68,24 +75,22 @@ export async function readListFile(path: string, options: ListOptions = {}): Pro
   const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
     throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
   });
-  return { origin: options.origin ?? resolve(path), name: basename(path), ...decoded(bytes, path, options.format) };
+  return {
+    origin: options.origin ?? resolve(path),
+    name: basename(path),
+    ...(await decoded(bytes, path, options.format)),
+  };
 }
 
 /** A list that comes as text, for instance from standard input. */
-export function textList(bytes: Uint8Array, origin: string, name: string, options: ListOptions = {}): ListText {
-  return { origin, name, ...decoded(bytes, name, options.format) };
+export async function textList(
+  bytes: Uint8Array,
+  origin: string,
+  name: string,
+  options: ListOptions = {},
+): Promise<ListText> {
+  return { origin, name, ...(await decoded(bytes, name, options.format)) };
 }
-
-const formatsOfTypes: Readonly<Record<string, ListFormat>> = {
-  'text/markdown': 'markdown',
-  'text/x-markdown': 'markdown',
-  'text/html': 'html',
-  'application/xhtml+xml': 'html',
-  'application/x-bibtex': 'bibtex',
-  'text/x-bibtex': 'bibtex',
-  'application/x-research-info-systems': 'ris',
-  'application/vnd.citationstyles.csl+json': 'csl-json',
-};
 
 /**
  * Fetches a list. Pages of repositories and files at GitHub and GitLab are read as the text that they show.
@@ -93,16 +98,9 @@ const formatsOfTypes: Readonly<Record<string, ListFormat>> = {
  */
 export async function fetchedList(address: string, options: ListOptions & FetchOptions = {}): Promise<ListText> {
   const { bytes, name, url, contentType, charset } = await fetchList(address, options);
-  const { text, encoding } = decodeText(bytes, address, { charset });
-  const format = options.format === undefined ? formatsOfTypes[contentType] : parseListFormat(options.format);
-  return {
-    origin: withoutFragment(address),
-    name,
-    url: withoutFragment(address),
-    text,
-    format: format ?? detectFormat(text, url),
-    ...(encoding.startsWith('utf-') ? {} : { encoding }),
-  };
+  const content = await decoded(bytes, address, options.format, charset);
+  const format = content.format ?? formatOfMediaType(contentType) ?? detectFormat(content.text, url);
+  return { origin: withoutFragment(address), name, url: withoutFragment(address), ...content, format };
 }
 
 /** The same page whatever place on it was linked to. */
@@ -113,14 +111,14 @@ function withoutFragment(address: string): string {
 }
 
 /** A list that was sent with a name, which is all that it is known by. An address stands for the paper that it leads to. */
-export function postedList({ name, text, bytes, url, format, adds }: PostedList): ListText {
+export async function postedList({ name, text, bytes, url, format, adds }: PostedList): Promise<ListText> {
   return {
     origin: `posted:${name}`,
     name,
-    ...(bytes === undefined ? { text: text ?? url ?? '' } : decoded(Buffer.from(bytes, 'base64'), name, format)),
     // Lines that come to others are read alone, whatever the others are.
     ...(adds === true ? { adds, format: 'text' as const } : {}),
     ...(format === undefined ? {} : { format: parseListFormat(format) }),
+    ...(bytes === undefined ? { text: text ?? url ?? '' } : await decoded(Buffer.from(bytes, 'base64'), name, format)),
   };
 }
 
@@ -141,13 +139,18 @@ export function identifierList(keys: readonly string[]): ListText {
   };
 }
 
-function decoded(
-  bytes: Uint8Array,
+/** The text of a file, wherever it came from: converted if it is in a binary format, else decoded. */
+async function decoded(
+  content: Uint8Array,
   name: string,
   word: string | undefined,
-): Pick<ListText, 'text' | 'format' | 'encoding'> {
+  charset: string | null = null,
+): Promise<Pick<ListText, 'text' | 'format' | 'encoding'>> {
   const format = word === undefined ? undefined : parseListFormat(word);
-  const { text, encoding } = decodeText(bytes, name);
+  const bytes = Buffer.from(content.buffer, content.byteOffset, content.byteLength);
+  const binary = binaryFormats.find(({ detect }) => detect(bytes));
+  if (binary !== undefined) return { text: await binary.convert(bytes, name), format: binary.target };
+  const { text, encoding } = decodeText(bytes, name, { charset });
   return {
     text,
     ...(format === undefined ? {} : { format }),
@@ -209,9 +212,7 @@ function readOnce(input: ListText, format: ListFormat): ReadListResult {
 
 /** A list of the library, as it was read. */
 export function readAgain(list: ReadingList): ReadList {
-  const { text, origin, title, format } = list;
-  const known = format !== undefined && isListFormat(format) ? format : detectFormat(text, origin);
-  return { ...readListText(text, { name: title, format: known }), list };
+  return { ...readListText(list.text, { name: list.title, format: storedFormat(list) }), list };
 }
 
 /** Sorted, so that it does not show in which order they came. */

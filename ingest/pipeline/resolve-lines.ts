@@ -8,8 +8,8 @@ import { type EntryStatus, type MatchEvidence, scholarlyKinds } from '../../grap
 import type { SourceRecord } from '../evidence.ts';
 import type { Library } from '../library/library.ts';
 import type { OnIngestEvent } from '../progress.ts';
-import { detectFormat, type ListFormat } from '../read/detect-format.ts';
 import type { PaperMention, ReadItem } from '../read/entry/read-item.ts';
+import { detectFormat, type ListFormat } from '../read/formats.ts';
 import { readListText } from '../read/read-list-text.ts';
 import { readReferenceLines } from '../read/text/reference-lines.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';

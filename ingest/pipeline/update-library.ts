@@ -48,7 +48,7 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
   const written = library.evidence.write({
     records,
     references: [...update.evidence.references, ...own.flatMap((one) => one.references)],
-    whole: lists.map(({ list }) => listKey(list)),
+    whole: [...lists.map(({ list }) => listKey(list)), ...former],
     removed: [
       ...removedRecords,
       ...former.filter((key) => !kept.has(key)),

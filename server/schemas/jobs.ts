@@ -1,6 +1,7 @@
 /** Ingests: those that this server runs, and the journal of all. */
 import { z } from 'zod';
 import { entryKind } from '../../graph/answers/entry-parts.ts';
+import { listFormats } from '../../ingest/index.ts';
 
 const stage = z.strictObject({
   stage: z.enum(['read', 'resolve', 'look-up', 'search', 'expand', 'merge', 'store']),
@@ -80,13 +81,13 @@ export const newListBody = z
       .min(1)
       .max(2 * longestList)
       .optional()
-      .describe('The same as a file, in base64'),
+      .describe('A file of any format that is read, binary ones too, in base64'),
     url: z
       .url({ protocol: /^https?$/ })
       .max(2000)
       .optional()
       .describe('Where a list or a paper is, instead of its text'),
-    format: z.enum(['markdown', 'bibtex', 'ris', 'csl-json', 'zotero-rdf', 'html', 'text']).optional(),
+    format: z.enum(listFormats).optional(),
     adds: z.boolean().optional().describe('These lines of plain text come to those that the list of this name has'),
   })
   .refine(({ text, bytes, url }) => [text, bytes, url].filter((given) => given !== undefined).length === 1, {

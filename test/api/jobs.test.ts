@@ -47,7 +47,7 @@ describe('an ingest of a posted list', () => {
   it('runs as a job whose events say what is done, how fast, and how it ended', async () => {
     const store = await temporaryStores();
     const run: RunTask = async (task: IngestTask, { onEvent, signal }) => {
-      const given = postedList(await readPosted(pathOf(task)));
+      const given = await postedList(await readPosted(pathOf(task)));
       const asked = { lists: [given], collections: [], sources: [smallBibliography()], isWatched: true };
       return ingest(store, asked, { onEvent, signal });
     };
@@ -66,9 +66,9 @@ describe('an ingest of a posted list', () => {
   it('tells each line once it is read, and its paper once it is found, with whether it is new', async () => {
     const store = await temporaryStores();
     const told: LineProgress[][] = [];
-    const add = (text: string) => {
+    const add = async (text: string) => {
       const onEvent = (event: IngestEvent) => void (event.type === 'lines' && told.push([...event.lines]));
-      const lists = [postedList({ name: 'My papers', text, adds: true })];
+      const lists = [await postedList({ name: 'My papers', text, adds: true })];
       const asked = { lists, collections: [], sources: [smallBibliography()], isWatched: true };
       return ingest(store, asked, { onEvent });
     };
@@ -107,7 +107,7 @@ describe('an ingest of a posted list', () => {
     const origins: string[] = [];
     const { app, home } = await serverWith(async (task) => {
       expect(dirname(pathOf(task))).toBe(join(home, 'posted'));
-      origins.push(postedList(await readPosted(pathOf(task))).origin);
+      origins.push((await postedList(await readPosted(pathOf(task)))).origin);
     });
     const names = [
       '../../etc/passwd',

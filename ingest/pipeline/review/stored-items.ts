@@ -1,7 +1,7 @@
 /** A stored list as its reader gives it: entries with the papers that they name. */
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
-import { detectFormat, type ListFormat, parseListFormat } from '../../read/detect-format.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';
+import { storedFormat } from '../../read/formats.ts';
 import { readListText } from '../../read/read-list-text.ts';
 import type { ListText } from '../list-input.ts';
 
@@ -10,24 +10,18 @@ let latest: { readonly fingerprint: string; readonly items: ReadonlyMap<string, 
 
 /** By key. */
 export function itemsOfStored(list: ReadingList): ReadonlyMap<string, ReadItem> {
-  const fingerprint = `${formatOf(list)} ${list.title} ${list.fingerprint}`;
+  const fingerprint = `${storedFormat(list)} ${list.title} ${list.fingerprint}`;
   if (latest?.fingerprint !== fingerprint) latest = { fingerprint, items: readItems(list) };
   return latest.items;
 }
 
 function readItems(list: ReadingList): ReadonlyMap<string, ReadItem> {
-  const { items } = readListText(list.text, { name: list.title, format: formatOf(list) });
+  const { items } = readListText(list.text, { name: list.title, format: storedFormat(list) });
   return new Map(items.map((item) => [item.key, item]));
 }
 
 /** The list as an ingest takes it, so that it is read again as it was. */
 export function storedListText(list: ReadingList): ListText {
   const { origin, title, text, url } = list;
-  return { origin, name: title, text, format: formatOf(list), ...(url === null ? {} : { url }) };
-}
-
-function formatOf(list: ReadingList): ListFormat {
-  return 'format' in list && typeof list.format === 'string'
-    ? parseListFormat(list.format)
-    : detectFormat(list.text, list.origin);
+  return { origin, name: title, text, format: storedFormat(list), ...(url === null ? {} : { url }) };
 }

@@ -5,7 +5,7 @@ import type { EntryKind, EntryLink } from '../../../graph/model/reading-list.ts'
 import { linkRole } from '../links/link-role.ts';
 import { itemKey, KeyRegister } from './item-key.ts';
 import { toMention } from './mention-links.ts';
-import type { PaperMention, ReadItem } from './read-item.ts';
+import type { CitedReference, PaperMention, ReadItem } from './read-item.ts';
 
 /** What a bibliography says of one of its entries. */
 export interface BibliographicEntry {
@@ -38,6 +38,8 @@ export interface BibliographicEntry {
   readonly text?: string;
   /** What only a bibliography's own fields say; with it the entry is a record. */
   readonly details?: BibliographicDetails;
+  /** What the paper cites, where the file says so. */
+  readonly references?: readonly CitedReference[];
   /** What a line of text says beyond these fields. */
   readonly reading?: Omit<PaperMention, 'title' | 'authors' | 'year' | 'venue' | 'links' | 'identifiers' | 'record'>;
 }
@@ -92,9 +94,20 @@ function mentionOf(entry: BibliographicEntry, links: readonly EntryLink[]): Pape
 
 /** Only an entry with a title is enough for a record. */
 function recordOf(
-  { title, authors, areEditors, hasMoreAuthors, year, venue, urls, details, citationKey }: BibliographicEntry,
+  {
+    title,
+    authors,
+    areEditors,
+    hasMoreAuthors,
+    year,
+    venue,
+    urls,
+    details,
+    citationKey,
+    references = [],
+  }: BibliographicEntry,
   identifiers: Identifiers,
-): Pick<PaperMention, 'certainty' | 'print' | 'record' | 'citationKey'> {
+): Pick<PaperMention, 'certainty' | 'print' | 'record' | 'citationKey' | 'references'> {
   if (details === undefined || title === '') return {};
   const names = authors.map((name, at) => ({
     name,
@@ -105,6 +118,7 @@ function recordOf(
     certainty: 'stated',
     ...(citationKey === undefined ? {} : { citationKey }),
     ...(details.print === undefined ? {} : { print: details.print }),
+    ...(references.length === 0 ? {} : { references }),
     record: { title, authors: names, year, venue, identifiers, url: urls[0] ?? null, ...details },
   };
 }

@@ -1,6 +1,6 @@
 /** What the readers of lists hand on: entries with the papers which they seem to name. Nothing is looked up here. */
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
-import type { PaperRecord, PrintDetails } from '../../../graph/model/paper.ts';
+import type { PaperRecord, PrintDetails, ReferenceString } from '../../../graph/model/paper.ts';
 import type { EntryLink, ListItem } from '../../../graph/model/reading-list.ts';
 
 /** One way to read a printed citation. An absent or empty part is not printed, or was not made out. */
@@ -28,6 +28,9 @@ export type BibliographicRecord = Pick<
   'title' | 'authors' | 'year' | 'publishedOn' | 'venue' | 'type' | 'abstract' | 'identifiers' | 'url' | 'print'
 >;
 
+/** One line of a paper's own reference list. */
+export type CitedReference = Omit<ReferenceString, 'record' | 'order' | 'paper' | 'rule' | 'confidence'>;
+
 /** One paper as an entry names it: the likeliest reading, and what else is known of it. */
 export interface PaperMention extends CitationReading {
   /** The links that lead to this paper or belong to it, those of label-only nested items included. */
@@ -42,6 +45,8 @@ export interface PaperMention extends CitationReading {
   readonly citationKey?: string;
   /** Present for entries of bibliographies. */
   readonly record?: BibliographicRecord;
+  /** What the paper cites, where the file says so. They become citations of `record`. */
+  readonly references?: readonly CitedReference[];
 }
 
 export interface ReadItem extends ListItem {

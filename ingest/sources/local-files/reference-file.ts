@@ -1,9 +1,9 @@
 /** Entries of a bibliography in a reference manager's format, as papers: what they are, without reference lists. */
 import { readFile } from 'node:fs/promises';
 import { StemmaError } from '../../../graph/model/errors.ts';
-import type { ListFormat } from '../../read/detect-format.ts';
 import { decodeText } from '../../read/entry/decode-text.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';
+import type { ListFormat } from '../../read/formats.ts';
 import { readListText } from '../../read/read-list-text.ts';
 import type { BibliographyPaper } from '../bibliography/bibliography-line.ts';
 

@@ -88,7 +88,6 @@ export function AddingForm({ adding, text }: Props) {
           <input
             type="file"
             multiple
-            accept=".md,.markdown,.txt,.bib,.ris,.json,.jsonl,.html,.htm"
             onChange={(event) => {
               void addFiles(event.currentTarget.files ?? []);
               event.currentTarget.value = '';

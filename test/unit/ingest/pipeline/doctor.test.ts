@@ -15,7 +15,7 @@ import { temporaryStores } from '../../../support/temporary-store.ts';
 async function filled(): Promise<Stores & { home: string }> {
   const stores = await temporaryStores();
   await ingest(stores, {
-    lists: [textList(Buffer.from(smallList), 'list.md', 'list.md')],
+    lists: [await textList(Buffer.from(smallList), 'list.md', 'list.md')],
     sources: [smallBibliography()],
     collections: [],
   });

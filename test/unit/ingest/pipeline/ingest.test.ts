@@ -210,7 +210,7 @@ describe('ingesting again', () => {
     const long = 'Papers that everybody who works on distributed systems should have read by';
     const names = ['C++', 'C#', `${long} 2023`, `${long} 2024`];
     for (const name of names) {
-      await ingest(store, { ...none, lists: [postedList({ name, text: '- Paxos Made Simple' })] });
+      await ingest(store, { ...none, lists: [await postedList({ name, text: '- Paxos Made Simple' })] });
       await ingest(store, { ...none, lists: [{ origin: '-', name: '-', text: `# ${name}\n\n- Paxos Made Simple` }] });
     }
     const lists = await store.graph.lists();

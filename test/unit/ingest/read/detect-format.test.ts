@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { detectFormat, parseListFormat } from '../../../../ingest/read/detect-format.ts';
+import { detectFormat, parseListFormat } from '../../../../ingest/read/formats.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';
 
 describe('the format of a list', () => {
@@ -20,6 +20,7 @@ describe('the format of a list', () => {
     ['list', '[1] L. Lamport. Paxos made simple. 2001.', 'text'],
     ['-', '10.1145/279227.279229\narXiv:1706.03762', 'text'],
     ['-', '', 'text'],
+    ['C#-papers.md', 'Paxos Made Simple', 'markdown'],
     ['x.unknown', 'Paxos Made Simple', 'text'],
   ])('of %s with %j is %s', (name, text, format) => {
     expect(detectFormat(text, name)).toBe(format);

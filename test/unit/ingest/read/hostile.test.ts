@@ -1,6 +1,6 @@
 /** Texts that were made to cost much: what one of them costs is compared with an ordinary list of the same length. */
 import { describe, expect, it } from 'vitest';
-import type { ListFormat } from '../../../../ingest/read/detect-format.ts';
+import type { ListFormat } from '../../../../ingest/read/formats.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';
 import { readWithinLimits } from '../../../../ingest/read/reading-limits.ts';
 
