@@ -1,25 +1,5 @@
 /** The one door to the graph for ingest, server and command line. */
-export type { Cluster, ClustersAnswer, ClustersQuery } from './answers/clusters.ts';
-export type { AuthorsAnswer, Comparison, SystemsAnswer } from './answers/comparison.ts';
-export type { FieldAnswer, Lineage, LineageQuery, StemmaAnswer } from './answers/lineage.ts';
-export type { ComparedLists, Entry, ListAnswer } from './answers/list.ts';
-export type { Paper, PaperDetails } from './answers/paper.ts';
-export type { MainPathAnswer, PathsAnswer } from './answers/paths.ts';
-export type { Question } from './answers/question.ts';
-export type { PrerequisitesAnswer, SimilarAnswer } from './answers/reading.ts';
-export type { Plan, Subject } from './answers/study.ts';
-export type { Answer } from './engine/answer-question.ts';
-export { answeredPapers, foundPapers } from './engine/answered-papers.ts';
-export {
-  type Answered,
-  type Asked,
-  answerOf,
-  ask,
-  askTyped,
-  listed,
-  type SaidQuestion,
-  understandText,
-} from './engine/ask.ts';
+
 export {
   bounds,
   clustersDefaults,
@@ -31,7 +11,28 @@ export {
   prerequisitesDefaults,
   similarDefaults,
   stemmaDefaults,
-} from './engine/bounds.ts';
+} from './answers/bounds.ts';
+export type { Cluster, ClustersAnswer, ClustersQuery } from './answers/clusters.ts';
+export type { AuthorsAnswer, Comparison, SystemsAnswer } from './answers/comparison.ts';
+export type { FieldAnswer, Lineage, LineageQuery, StemmaAnswer } from './answers/lineage.ts';
+export type { ComparedLists, Entry, ListAnswer } from './answers/list.ts';
+export type { Paper, PaperDetails } from './answers/paper.ts';
+export type { MainPathAnswer, PathsAnswer } from './answers/paths.ts';
+export type { Question, QuestionOf } from './answers/question.ts';
+export type { PrerequisitesAnswer, SimilarAnswer } from './answers/reading.ts';
+export type { Plan, Subject } from './answers/study.ts';
+export type { Answer, Answers } from './engine/answer-question.ts';
+export { answeredPapers, foundPapers } from './engine/answered-papers.ts';
+export {
+  type Answered,
+  type Asked,
+  answerOf,
+  ask,
+  askTyped,
+  listed,
+  type SaidQuestion,
+  understandText,
+} from './engine/ask.ts';
 export type { Engine, EngineOptions } from './engine/engine.ts';
 export type { Bibliography, OwnReference } from './engine/library-view.ts';
 export { nextTurn } from './engine/memory/next-turn.ts';
@@ -88,7 +89,7 @@ export {
   scholarlyKinds,
   summarizeList,
 } from './model/reading-list.ts';
-export { onlyBeside, type PrerequisiteFacts, reasonsInWords, restsOn } from './model/reasons-in-words.ts';
+export { onlyBeside, type PrerequisiteFacts, reasonsInWords, restsOn, treeCount } from './model/reasons-in-words.ts';
 export { shorten } from './model/shorten.ts';
 export type { System } from './model/system.ts';
 export type {

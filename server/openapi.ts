@@ -1,6 +1,7 @@
 /** The OpenAPI description of the routes, made from the schemas that check requests and answers. */
 import { z } from 'zod';
 import type { Config } from '../app/config.ts';
+import { whenAbsent } from '../graph/catalog/from-text.ts';
 import { problemKinds } from './http/problem.ts';
 import type { AnyRoute, ApiDescription } from './http/route.ts';
 import { type Exposure, isForWatchers, isReadingClosed } from './http/safety.ts';
@@ -67,7 +68,7 @@ function operationId({ method, path }: AnyRoute): string {
 function parameters(schema: z.ZodObject | undefined, place: 'path' | 'query'): JsonObject[] {
   return Object.entries(schema?.shape ?? {}).map(([name, field]) => {
     const { description, ...json } = toJson(field as z.ZodType, 'output');
-    const required = place === 'path' || !(field as z.ZodType).safeParse(undefined).success;
+    const required = place === 'path' || whenAbsent(field) === null;
     return {
       name,
       in: place,

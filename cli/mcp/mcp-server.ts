@@ -1,26 +1,27 @@
-/** The graph for assistants, by the Model Context Protocol: the tools of `tools.ts`, search, questions in words, exports. */
+/** The graph for assistants, by the Model Context Protocol: the questions of the catalog, search, questions in words, exports. */
 import { McpServer } from '@modelcontextprotocol/server';
 import { z } from 'zod';
 import { comparedLists } from '../../graph/answers/list.ts';
 import { paperPage } from '../../graph/answers/paper.ts';
+import { questionText } from '../../graph/answers/parameters.ts';
+import { inputSchema, questionContext, withOwnNames } from '../../graph/catalog/definition.ts';
+import { type QuestionName, questionNames, questions } from '../../graph/catalog/questions.ts';
 import { exportFormats } from '../../graph/export/export-formats.ts';
 import { exportSelection, type Selection } from '../../graph/export/export-selection.ts';
 import {
-  type Answered,
   answerOf,
   ask,
-  askTyped,
   describePaper,
   type Engine,
   type Paper,
   parseIdentifier,
+  type Subject,
   searchWords,
 } from '../../graph/index.ts';
 import { comparedInWords } from '../commands/compare-lists.ts';
-import { answerInWords, answerNotes } from '../text/answer-text.ts';
+import { type AnyAnswer, answerInWords, answerNotes, namedTexts, type View } from '../text/answer-text.ts';
 import { withWholeTitles } from '../text/paper-lines.ts';
 import { notKnown, type Outcome, outcome, outcomeOf } from './outcome.ts';
-import { questionTools } from './tools.ts';
 
 const instructions = `Answers come from a local citation graph, with evidence: what a paper takes from another, and who says so.
 Say where an answer is incomplete. "none-in-this-graph" does not mean that there is none; "not-known" means that this graph cannot tell.`;
@@ -29,15 +30,7 @@ const readOnly = { readOnlyHint: true, openWorldHint: false };
 
 export function createMcpServer(engine: Engine, version: string): McpServer {
   const server = new McpServer({ name: 'stemma', version }, { instructions });
-  for (const { name, title, description, input, answer, question } of questionTools) {
-    const config = { title, description, inputSchema: input, outputSchema: outcome(answer), annotations: readOnly };
-    server.registerTool(name, config, async (given, { mcpReq: { signal } }) =>
-      replied(async () => {
-        const subject = async (text: string) => (await engine.subjects(text, signal))[0];
-        return told(await askTyped(engine, await question(given, subject, engine), signal));
-      }),
-    );
-  }
+  for (const name of questionNames) addQuestion(server, engine, name);
   addAsk(server, engine);
   addSearch(server, engine);
   addCompareLists(server, engine);
@@ -45,17 +38,44 @@ export function createMcpServer(engine: Engine, version: string): McpServer {
   return server;
 }
 
+function addQuestion<N extends QuestionName>(server: McpServer, engine: Engine, name: N): void {
+  const question = questions[name];
+  const config = {
+    title: question.summary.split(',')[0]!,
+    description: `${question.summary}.`,
+    inputSchema: inputSchema(question, question.tool),
+    outputSchema: outcome(question.answer),
+    annotations: readOnly,
+  };
+  server.registerTool(name, config, async (given, { mcpReq: { signal } }) =>
+    replied(async () => {
+      const input = withOwnNames(given, question.tool);
+      const subjects: Subject[] = [];
+      const answer = await question.handle(
+        input,
+        questionContext(engine, signal, (_, [meant]) => subjects.push(meant)),
+      );
+      // Without columns a tree is an outline, which has the titles.
+      const view = { of: subjects[0], limit: Number.POSITIVE_INFINITY, list: withWholeTitles, columns: 0 };
+      return told(question.say(input, ...subjects), answer, namedTexts[name](answer, view), view);
+    }),
+  );
+}
+
 function addAsk(server: McpServer, engine: Engine): void {
   const config = {
     title: 'A question in words',
     description:
       'Answers a question in plain English, such as "who shaped consensus" or "papers like Raft since 2015", when no other tool fits.',
-    inputSchema: z.strictObject({ question: z.string().trim().min(1).max(1000) }),
+    inputSchema: z.strictObject({ question: questionText }),
     outputSchema: outcome(z.looseObject({}).describe('As the tool or route of this kind of question gives it')),
     annotations: readOnly,
   };
   server.registerTool('ask', config, async ({ question }, { mcpReq: { signal } }) =>
-    replied(async () => told(answerOf(await ask(engine, question, { thisYear: new Date().getFullYear(), signal })))),
+    replied(async () => {
+      const answered = answerOf(await ask(engine, question, { thisYear: new Date().getFullYear(), signal }));
+      return told(answered.said, answered.answer, answerInWords(answered, withWholeTitles), answered.question);
+    }),
   );
 }
 
@@ -156,12 +176,11 @@ interface Told {
   readonly outcome: Outcome;
 }
 
-function told(answered: Answered): Told {
-  const notes = answerNotes(answered, (papers) => `a higher \`limit\`, or "top ${papers}" in words, shows more`);
-  const result = outcomeOf(answered, notes);
-  const words =
-    result.status === 'answered' ? answerInWords(answered, withWholeTitles) : `${result.status}: ${result.why}`;
-  return { text: [answered.said, words, notes ?? ''].filter((part) => part !== '').join('\n\n'), outcome: result };
+function told(said: string, answer: AnyAnswer, text: string, view: Pick<View, 'of' | 'limit'>): Told {
+  const notes = answerNotes(answer, view, (papers) => `a higher \`limit\`, or "top ${papers}" in words, shows more`);
+  const result = outcomeOf(said, answer, notes);
+  const words = result.status === 'answered' ? text : `${result.status}: ${result.why}`;
+  return { text: [said, words, notes ?? ''].filter((part) => part !== '').join('\n\n'), outcome: result };
 }
 
 /** What is not known is an answer too, not an error. */

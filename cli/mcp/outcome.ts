@@ -3,7 +3,8 @@
  * words, and both say why.
  */
 import { z } from 'zod';
-import { type Answered, isStemmaError, type Lineage, type PathsAnswer } from '../../graph/index.ts';
+import { isStemmaError, type Paper } from '../../graph/index.ts';
+import type { AnyAnswer } from '../text/answer-text.ts';
 
 export const statuses = ['answered', 'none-in-this-graph', 'not-known'] as const;
 
@@ -28,10 +29,11 @@ export interface Outcome {
 }
 
 /** @param notes what the answer leaves out */
-export function outcomeOf(answered: Answered, notes: string | null): Outcome {
-  const { said, answer } = answered;
-  if (hasFound(answered)) return { status: 'answered', said, ...(notes === null ? {} : { why: notes }), answer };
-  const unread = rootsWithoutReferences(answered);
+export function outcomeOf(said: string, answer: AnyAnswer, notes: string | null): Outcome {
+  if (hasFound(answer)) return { status: 'answered', said, ...(notes === null ? {} : { why: notes }), answer };
+  const unread = rootsOfAncestry(answer)
+    .filter(({ referencesStatus }) => referencesStatus !== 'known')
+    .map(({ title }) => `"${title}"`);
   if (unread.length > 0) {
     const why = `The reference list of ${unread.join(', ')} is not known here, so what it builds on cannot be told.`;
     return { status: 'not-known', said, why };
@@ -51,22 +53,19 @@ export function notKnown(error: unknown): Outcome | null {
   return { status: 'not-known', why: `${error.message}${hint}` };
 }
 
-/** What an answer may be a list of; the first that it has tells whether anything was found. */
-const found = ['items', 'prerequisites', 'stages', 'clusters', 'papers'] as const;
-
-function hasFound({ question, answer }: Answered): boolean {
+function hasFound(answer: AnyAnswer): boolean {
   if ('system' in answer && answer.system !== null) return true;
-  if (question.ask === 'path') return (answer as PathsAnswer).direction !== null;
-  const lists = answer as { readonly [list in (typeof found)[number]]?: readonly unknown[] };
-  const list = found.map((name) => lists[name]).find((each) => each !== undefined);
-  return list === undefined || list.length > 0;
+  if ('direction' in answer) return answer.direction !== null;
+  if ('items' in answer) return answer.items.length > 0;
+  if ('prerequisites' in answer) return answer.prerequisites.length > 0;
+  if ('stages' in answer) return answer.stages.length > 0;
+  if ('clusters' in answer) return answer.clusters.length > 0;
+  return !('papers' in answer) || answer.papers.length > 0;
 }
 
-/** Of questions toward older papers. */
-function rootsWithoutReferences({ question, answer }: Answered): string[] {
-  if (question.ask !== 'ancestors' && question.ask !== 'prerequisites') return [];
-  const unread = (answer as Pick<Lineage, 'roots'>).roots.filter(
-    ({ referencesStatus }) => referencesStatus !== 'known',
-  );
-  return unread.map(({ title }) => `"${title}"`);
+/** The papers asked about, if the question goes toward older ones. */
+function rootsOfAncestry(answer: AnyAnswer): readonly Paper[] {
+  if ('prerequisites' in answer) return answer.roots;
+  if (!('roots' in answer) || answer.query.direction !== 'ancestors') return [];
+  return answer.roots.map((root) => ('paper' in root ? root.paper : root));
 }

@@ -1,17 +1,74 @@
-/** The commands that ask the graph a question. */
-import type { Command } from 'commander';
+/** `ask`, and a command for each question of the catalog. */
+import { Argument, type Command, Option } from 'commander';
+import type { z } from 'zod';
+import { typesOf, whenAbsent } from '../../graph/catalog/from-text.ts';
+import { type QuestionName, questionNames, questions } from '../../graph/catalog/questions.ts';
 import { storeOption } from './store-option.ts';
+
+const directions = () => [
+  new Option('--down', 'what builds on it (the default)').conflicts('up'),
+  new Option('--up', 'what it builds on').implies({ direction: 'ancestors' }),
+];
+
+/** Options that only a terminal has. One with the name of a parameter replaces that parameter's option. */
+const terminalOptions: Partial<Record<QuestionName, () => Option[]>> = {
+  lineage: directions,
+  tree: directions,
+  prerequisites: () => [new Option('--evidence', 'the counts behind each reason too')],
+  plan: () => [
+    new Option('--known <file>', 'papers that you know already: one a line, or the read.json that the page keeps'),
+    new Option(
+      '--format <format>',
+      'md (check boxes), ics (a calendar), bibtex, json, or obsidian (a folder of linked notes)',
+    ),
+    new Option('--output <path>', 'write into a file, or notes into a folder; notes that you changed are left alone'),
+  ],
+};
 
 export function addQuestions(program: Command): void {
   addAsk(program);
-  addTree(program);
-  addPrerequisites(program);
-  addPlan(program);
-  addPath(program);
-  addCompare(program);
-  addSystems(program);
-  addTopics(program);
-  addSimilar(program);
+  for (const name of questionNames) addQuestion(program, name);
+}
+
+function addQuestion(program: Command, name: QuestionName): void {
+  const { summary, parameters, command: usage } = questions[name];
+  const command = program.command(name).description(inLowerCase(summary));
+  const own = terminalOptions[name]?.() ?? [];
+  for (const [key, field] of Object.entries(parameters)) {
+    if (usage.arguments.includes(key)) command.addArgument(argumentFor(key, field));
+    else if (!own.some((option) => option.name() === key))
+      command.addOption(optionFor(key, field, usage.defaults?.[key]));
+  }
+  for (const option of own) command.addOption(option);
+  command
+    .option('--json', 'as JSON')
+    .option(...storeOption)
+    .addHelpText('after', `\nExamples:\n${usage.examples.map((each) => `  stemma ${name} ${each}\n`).join('')}`)
+    .action(async () => {
+      const given = {
+        ...command.opts(),
+        ...Object.fromEntries(usage.arguments.map((key, at) => [key, command.args[at]])),
+      };
+      if (name === 'plan') await (await import('../commands/plan.ts')).planCommand(given);
+      else await (await import('../commands/question.ts')).questionCommand(name, given);
+    });
+}
+
+function argumentFor(key: string, field: z.ZodType): Argument {
+  const name = { of: 'subject', and: 'other' }[key] ?? key;
+  return new Argument(whenAbsent(field) === null ? `<${name}>` : `[${name}]`, inLowerCase(field.description));
+}
+
+function optionFor(key: string, field: z.ZodType, usual = whenAbsent(field)?.value): Option {
+  const flag = `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  const [types, description] = [typesOf(field), inLowerCase(field.description)];
+  if (types.includes('boolean')) return new Option(flag, description);
+  if (types.includes('array')) return new Option(`${flag} <ids...>`, description);
+  return new Option(`${flag} <${types.includes('number') ? 'number' : 'name'}>`, description).default(usual);
+}
+
+function inLowerCase(text = ''): string {
+  return text.charAt(0).toLowerCase() + text.slice(1);
 }
 
 function addAsk(program: Command): void {
@@ -29,122 +86,4 @@ function addAsk(program: Command): void {
   stemma ask how did Lamport clocks lead to Spanner\n`,
     )
     .action(async (question, options) => (await import('../commands/ask.ts')).askCommand(question, options));
-}
-
-function addTree(program: Command): void {
-  program
-    .command('tree')
-    .argument('<paper>', 'a short name, a title, an id, a DOI')
-    .description('what builds on a paper, or what it builds on, as a family tree')
-    .option('--down', 'what builds on it (the default)')
-    .option('--up', 'what it builds on')
-    .option('--depth <steps>', 'how many steps to follow')
-    .option('--from <year>', 'show papers from this year on')
-    .option('--to <year>', 'show papers up to this year')
-    .option('--limit <papers>', 'show at most so many')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExamples:\n  stemma tree Paxos --depth 1\n  stemma tree Raft --up\n')
-    .action(async (paper, options) => (await import('../commands/tree.ts')).treeCommand(paper, options));
-}
-
-function addPrerequisites(program: Command): void {
-  program
-    .command('prerequisites')
-    .argument('<subject>', 'a paper, topic, system, section of a list or author')
-    .description('what to read before it, and why')
-    .option('--limit <papers>', 'show at most so many', '12')
-    .option('--evidence', 'the counts behind each reason too')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExamples:\n  stemma prerequisites Raft\n  stemma prerequisites consensus\n')
-    .action(async (subject, options) =>
-      (await import('../commands/prerequisites.ts')).prerequisitesCommand(subject, options),
-    );
-}
-
-function addPlan(program: Command): void {
-  program
-    .command('plan')
-    .argument('<subject>', 'a paper, topic, system, section of a list or author')
-    .description('what to read to understand it, in which order, and why')
-    .option('--weeks <weeks>', 'how many weeks there are')
-    .option('--hours <hours>', 'hours a week')
-    .option('--known <file>', 'papers that you know already: one a line, or the read.json that the page keeps')
-    .option('--more <papers>', 'so many papers beyond the few that a teacher would name')
-    .option(
-      '--format <format>',
-      'md (check boxes), ics (a calendar), bibtex, json, or obsidian (a folder of linked notes)',
-    )
-    .option('--output <path>', 'write into a file, or notes into a folder; notes that you changed are left alone')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText(
-      'after',
-      '\nExamples:\n  stemma plan Raft --weeks 4 --hours 5\n  stemma plan consensus --known read.txt\n  stemma plan Raft --weeks 4 --format ics > raft.ics\n  stemma plan Raft --format obsidian --output ~/vault/Raft\n',
-    )
-    .action(async (subject, options) => (await import('../commands/plan.ts')).planCommand(subject, options));
-}
-
-function addPath(program: Command): void {
-  program
-    .command('path')
-    .argument('<older>', 'a paper, topic or system')
-    .argument('<newer>', 'what it led to')
-    .description('how one led to the other, and what each step took from the one before')
-    .option('--limit <chains>', 'show at most so many', '3')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExample:\n  stemma path "Lamport clocks" Spanner\n')
-    .action(async (older, newer, options) =>
-      (await import('../commands/path.ts')).pathCommand([older, newer], options),
-    );
-}
-
-function addCompare(program: Command): void {
-  program
-    .command('compare')
-    .argument('<first>', 'a paper, topic or system')
-    .argument('<second>', 'another one')
-    .description('what both rest on, where they part, what builds on them')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExample:\n  stemma compare Paxos Raft\n')
-    .action(async (first, second, options) =>
-      (await import('../commands/compare.ts')).compareCommand([first, second], options),
-    );
-}
-
-function addSystems(program: Command): void {
-  program
-    .command('systems')
-    .argument('<subject>', 'a paper, topic or system')
-    .description('what people run that was built on it')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExamples:\n  stemma systems Dynamo\n  stemma systems CAP\n')
-    .action(async (subject, options) => (await import('../commands/systems.ts')).systemsCommand(subject, options));
-}
-
-function addTopics(program: Command): void {
-  program
-    .command('topics')
-    .argument('[subject]', 'a topic, section of a list, author or paper; without it the whole graph')
-    .description('which subjects it falls into, with their key papers')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExamples:\n  stemma topics\n  stemma topics consensus\n')
-    .action(async (subject, options) => (await import('../commands/topics.ts')).topicsCommand(subject, options));
-}
-
-function addSimilar(program: Command): void {
-  program
-    .command('similar')
-    .argument('<subject>', 'a paper, topic, section of a list or author')
-    .description('papers that are cited with it and cite the same')
-    .option('--limit <papers>', 'show at most so many', '15')
-    .option('--json', 'as JSON')
-    .option(...storeOption)
-    .addHelpText('after', '\nExamples:\n  stemma similar Dynamo\n  stemma similar "stream processing"\n')
-    .action(async (subject, options) => (await import('../commands/similar.ts')).similarCommand(subject, options));
 }

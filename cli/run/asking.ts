@@ -1,9 +1,9 @@
-/** What the commands that ask one question share: the engine, open for as long as it takes, and what names mean. */
+/** What the commands that ask one question share: the engine, open for as long as it takes. */
 
 import { printable } from '../../app/printable.ts';
 import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../../app/session.ts';
-import type { Engine, Subject } from '../../graph/index.ts';
-import { completenessNote, largeTopicNote } from '../text/completeness-note.ts';
+import type { Engine } from '../../graph/index.ts';
+import { completenessNote } from '../text/completeness-note.ts';
 
 export interface AskingOptions extends Overrides {
   readonly json?: boolean;
@@ -33,18 +33,4 @@ export async function printAnswer<T extends object>(
   process.stdout.write(printable(`${inWords(answer)}\n`));
   const note = completenessNote(answer);
   if (note !== null) process.stderr.write(`\n${note}\n`);
-}
-
-/** The likeliest meaning of a name; others are said on standard error. */
-export async function subjectNamed(engine: Engine, text: string): Promise<Subject> {
-  const [likeliest, ...others] = await engine.subjects(text);
-  if (others.length > 0) {
-    const also = others.slice(0, 3).map((other) => `the ${other.kind} "${other.text}"`);
-    process.stderr.write(
-      printable(`"${text}" is taken as a ${likeliest.kind}; it may also mean ${also.join(', ')}.\n`),
-    );
-  }
-  const cut = largeTopicNote(likeliest);
-  if (cut !== null) process.stderr.write(printable(`${cut}\n`));
-  return likeliest;
 }

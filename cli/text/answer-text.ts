@@ -2,64 +2,82 @@
  * Answers to questions in words as text for a person: short, with what speaks for each paper. What was left out, and what the
  * graph does not know, is said by `answerNotes`, apart from the result.
  */
+import type { QuestionAnswers, QuestionName } from '../../graph/catalog/questions.ts';
 import {
+  type Answer,
   type Answered,
+  type Answers,
   type AuthorsAnswer,
-  type ClustersAnswer,
-  type Comparison,
+  describePaper,
   type Lineage,
   labelsOf,
   type Paper,
   type PaperDetails,
-  type PathsAnswer,
-  type Plan,
-  type PrerequisitesAnswer,
-  type SimilarAnswer,
   type Subject,
-  type SystemsAnswer,
+  treeCount,
 } from '../../graph/index.ts';
-import { comparisonInWords } from '../commands/compare.ts';
-import { pathsInWords } from '../commands/path.ts';
-import { planInWords } from '../commands/plan.ts';
-import { prerequisitesInWords } from '../commands/prerequisites.ts';
-import { similarInWords } from '../commands/similar.ts';
-import { systemInWords, systemsInWords } from '../commands/systems.ts';
-import { topicsInWords } from '../commands/topics.ts';
+import { comparisonInWords } from './answers/compare.ts';
+import { mainPathInWords, pathsInWords } from './answers/path.ts';
+import { planInWords } from './answers/plan.ts';
+import { prerequisitesInWords } from './answers/prerequisites.ts';
+import { similarInWords } from './answers/similar.ts';
+import { systemInWords, systemsInWords } from './answers/systems.ts';
+import { topicsInWords } from './answers/topics.ts';
 import { completenessNote, largeTopicNote } from './completeness-note.ts';
 import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
+import { drawTree } from './tree-text.ts';
 
 const shownPapersOfAuthor = 5;
 /** Papers that stand for a topic or system. */
 const shownRoots = 5;
 
+/** The width used when output is not a terminal. */
+const usualColumns = 160;
+
+export type AnyAnswer = Answer | QuestionAnswers[QuestionName];
+
+export interface View {
+  readonly of?: Subject | undefined;
+  /** Papers shown of a long answer. */
+  readonly limit?: number;
+  readonly list?: PaperList;
+  readonly evidence?: boolean;
+  readonly columns?: number | undefined;
+}
+
+type Texts<T> = { readonly [N in keyof T]: (answer: T[N], view: View) => string };
+
+/** For the questions of the catalog. */
+export const namedTexts: Texts<QuestionAnswers> = {
+  lineage: lineageInWords,
+  tree: (answer, { columns = usualColumns }) => drawTree(answer, columns),
+  prerequisites: (answer, { evidence = false }) => prerequisitesInWords(answer, evidence),
+  plan: planInWords,
+  path: pathsInWords,
+  'main-path': mainPathInWords,
+  compare: comparisonInWords,
+  systems: systemsInWords,
+  authors: authorsInWords,
+  topics: topicsInWords,
+  similar: (answer, { limit, list }) => similarInWords(answer, limit, list),
+};
+
+/** For the questions of the grammar. */
+const askedTexts: Texts<Answers> = {
+  ...namedTexts,
+  descendants: lineageInWords,
+  ancestors: lineageInWords,
+  subjects: topicsInWords,
+  paper: (answer, { limit, list }) => {
+    if ('system' in answer) return systemInWords(answer);
+    return 'items' in answer ? papersInWords(answer.items, limit, list) : paperInWords(answer);
+  },
+};
+
 /** The answer; empty when there is nothing to show. */
-export function answerInWords({ question, answer }: Answered, list = inColumns): string {
-  switch (question.ask) {
-    case 'descendants':
-    case 'ancestors':
-      return lineageInWords(answer as Lineage, question, list);
-    case 'prerequisites':
-      return prerequisitesInWords(answer as PrerequisitesAnswer, false);
-    case 'similar':
-      return similarInWords(answer as SimilarAnswer, question.limit, list);
-    case 'systems':
-      return systemsInWords(answer as SystemsAnswer);
-    case 'authors':
-      return authorsInWords(answer as AuthorsAnswer);
-    case 'plan':
-      return planInWords(answer as Plan);
-    case 'path':
-      return pathsInWords(answer as PathsAnswer);
-    case 'compare':
-      return comparisonInWords(answer as Comparison);
-    case 'subjects':
-      return topicsInWords(answer as ClustersAnswer);
-    case 'paper':
-      if ('system' in answer) return systemInWords(answer);
-      return 'items' in answer
-        ? papersInWords(answer.items as readonly Paper[], question.limit, list)
-        : paperInWords(answer as PaperDetails);
-  }
+export function answerInWords<A extends keyof Answers>({ question, answer }: Answered<A>, list = inColumns): string {
+  const ask: A = question.ask;
+  return askedTexts[ask](answer, { ...question, list });
 }
 
 /**
@@ -67,16 +85,23 @@ export function answerInWords({ question, answer }: Answered, list = inColumns):
  * @param toSeeMore how to ask for so many papers
  */
 export function answerNotes(
-  { question, answer }: Answered,
+  answer: AnyAnswer,
+  { of, limit = usualPapers }: Pick<View, 'of' | 'limit'>,
   toSeeMore = (papers: number) => `"top ${papers}" shows more`,
 ): string | null {
   const notes: string[] = [];
-  if (question.ask === 'descendants' || question.ask === 'ancestors') {
-    const { papers, truncated } = answer as Lineage;
-    const [shown, total] = [Math.min(papers.length, question.limit ?? usualPapers), truncated?.total ?? papers.length];
+  if ('reachedByDepth' in answer) {
+    const { papers, truncated } = answer;
+    const [shown, total] = [Math.min(papers.length, limit), truncated?.total ?? papers.length];
     if (shown < total) notes.push(`The nearest ${shown} of ${total} papers; ${toSeeMore(Math.min(total, 50))}.`);
+    if (papers.some(({ parent }) => parent === undefined))
+      notes.push('The family tree has fewer: it leaves out citations in passing.');
   }
-  const cut = question.of === undefined ? null : largeTopicNote(question.of);
+  if ('inPassing' in answer) {
+    const root = answer.roots.length === 1 ? `${describePaper(answer.roots[0]!.paper)}: ` : '';
+    notes.push(`${root}${treeCount(answer)}.`);
+  }
+  const cut = of === undefined ? null : largeTopicNote(of);
   if (cut !== null) notes.push(cut);
   const known = completenessNote(answer);
   if (known !== null) notes.push(known);
@@ -86,8 +111,7 @@ export function answerNotes(
 /** The nearest papers, of these the most cited, by year; each with what the newer of two takes from the older. */
 function lineageInWords(
   { query, roots, papers, citations }: Lineage,
-  { of, limit = usualPapers }: { readonly of: Subject; readonly limit?: number },
-  list: PaperList,
+  { of, limit = usualPapers, list = inColumns }: View,
 ): string {
   const labels = labelsOf([...roots, ...papers.map(({ paper }) => paper)]);
   const takes = new Map(citations.map((each) => [`${each.citing} ${each.cited}`, each.takes]));
@@ -103,9 +127,10 @@ function lineageInWords(
   );
   const shown = nearest.slice(0, limit).sort((a, b) => byYear(a.paper, b.paper));
   // Systems and topics are not in the graph themselves.
-  const standing = of.kind === 'paper' || of.kind === 'author' ? [] : [...roots].sort(byYear).slice(0, shownRoots);
+  const standing =
+    of === undefined || of.kind === 'paper' || of.kind === 'author' ? [] : [...roots].sort(byYear).slice(0, shownRoots);
   return list([
-    ...standing.map((root) => [root, `stands for ${of.text}`] as const),
+    ...standing.map((root) => [root, `stands for ${of?.text}`] as const),
     ...shown.map((each) => [each.paper, reason(each)] as const),
   ]);
 }

@@ -13,18 +13,22 @@ import { AuthorNames } from './names/author-names.ts';
 import { typicalPaper } from './names/topic-papers.ts';
 import { toPaper } from './papers/to-paper.ts';
 
-export type Answer =
-  | AuthorsAnswer
-  | ClustersAnswer
-  | Comparison
-  | Lineage
-  | Page<Paper>
-  | PaperDetails
-  | PathsAnswer
-  | Plan
-  | PrerequisitesAnswer
-  | SimilarAnswer
-  | SystemsAnswer;
+/** The answer to each kind of question. */
+export interface Answers {
+  descendants: Lineage;
+  ancestors: Lineage;
+  prerequisites: PrerequisitesAnswer;
+  similar: SimilarAnswer;
+  systems: SystemsAnswer;
+  authors: AuthorsAnswer;
+  plan: Plan;
+  compare: Comparison;
+  path: PathsAnswer;
+  subjects: ClustersAnswer;
+  paper: PaperDetails | Page<Paper> | SystemsAnswer;
+}
+
+export type Answer = Answers[Question['ask']];
 
 type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'by' | 'list' | 'limit'>;
 
@@ -33,15 +37,15 @@ const usualPapers = 50;
 /** What is asked for when the answer is narrowed afterwards. */
 const beforeNarrowing = 200;
 
-type Answers<A extends Question['ask']> = (
+type Handler<A extends Question['ask']> = (
   engine: Engine,
   question: QuestionOf<A>,
   signal: AbortSignal | undefined,
-) => Promise<Answer>;
+) => Promise<Answers[A]>;
 
-const functions: { readonly [A in Question['ask']]: Answers<A> } = {
-  descendants: (engine, question, signal) => lineage(engine, 'descendants', question, signal),
-  ancestors: (engine, question, signal) => lineage(engine, 'ancestors', question, signal),
+const functions: { readonly [A in Question['ask']]: Handler<A> } = {
+  descendants: lineage,
+  ancestors: lineage,
   prerequisites: async (engine, { of, ...more }, signal) => {
     const keep = await narrowedBy(engine, more);
     const limit = keep === null ? more.limit : beforeNarrowing;
@@ -82,32 +86,22 @@ const functions: { readonly [A in Question['ask']]: Answers<A> } = {
 };
 
 /** @throws StemmaError `not-found` for an id that the graph does not know */
-export function answerQuestion(engine: Engine, question: Question, signal?: AbortSignal): Promise<Answer> {
-  const answer = functions[question.ask] as (
-    engine: Engine,
-    question: Question,
-    signal?: AbortSignal,
-  ) => Promise<Answer>;
-  return answer(engine, question, signal);
+export function answerQuestion<A extends Question['ask']>(
+  engine: Engine,
+  question: QuestionOf<A>,
+  signal?: AbortSignal,
+): Promise<Answers[A]> {
+  const ask: A = question.ask;
+  return functions[ask](engine, question, signal);
 }
 
 async function lineage(
   engine: Engine,
-  direction: 'ancestors' | 'descendants',
-  { of, depth, from, to, limit, by, list }: QuestionOf<'descendants'>,
+  { ask: direction, of, by, list, ...walk }: QuestionOf<'descendants' | 'ancestors'>,
   signal: AbortSignal | undefined,
 ): Promise<Lineage> {
   const only = by === undefined && list === undefined ? null : await onlyPapers(engine, { by, list });
-  const query = {
-    ids: of.papers,
-    direction,
-    ...(depth === undefined ? {} : { depth }),
-    ...(from === undefined ? {} : { from }),
-    ...(to === undefined ? {} : { to }),
-    ...(limit === undefined ? {} : { limit }),
-    ...(only === null ? {} : { only: [...only] }),
-  };
-  return engine.lineage(query, signal);
+  return engine.lineage({ ids: of.papers, direction, ...walk, ...(only === null ? {} : { only: [...only] }) }, signal);
 }
 
 type Keep = (paper: Pick<Paper, 'id' | 'year'>) => boolean;

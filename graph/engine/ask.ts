@@ -1,9 +1,9 @@
 /** From a question, in words or typed, to its answer: what the command line, the page and HTTP send back alike. */
-import type { Question } from '../answers/question.ts';
+import type { Question, QuestionOf } from '../answers/question.ts';
 import { StemmaError } from '../model/errors.ts';
 import type { ReadOptions } from '../questions/read-question.ts';
 import { sayQuestion } from '../questions/say-question.ts';
-import { type Answer, answerQuestion } from './answer-question.ts';
+import { type Answers, answerQuestion } from './answer-question.ts';
 import type { Engine } from './engine.ts';
 
 /** A question, and what it is in words. */
@@ -18,8 +18,9 @@ export interface Understood extends SaidQuestion {
   readonly also?: readonly SaidQuestion[];
 }
 
-export interface Answered extends Understood {
-  readonly answer: Answer;
+export interface Answered<A extends Question['ask'] = Question['ask']> extends Understood {
+  readonly question: QuestionOf<A>;
+  readonly answer: Answers[A];
 }
 
 type NoQuestion =
@@ -54,8 +55,12 @@ export async function understandText(
   return { ...said(understood.question), ...(also.length === 0 ? {} : { also }) };
 }
 
-export async function askTyped(engine: Engine, question: Question, signal?: AbortSignal): Promise<Answered> {
-  return { ...said(question), answer: await answerQuestion(engine, question, signal) };
+export async function askTyped<A extends Question['ask']>(
+  engine: Engine,
+  question: QuestionOf<A>,
+  signal?: AbortSignal,
+): Promise<Answered<A>> {
+  return { question, said: sayQuestion(question), answer: await answerQuestion<A>(engine, question, signal) };
 }
 
 /** @throws StemmaError `ambiguous` or `bad-input`, with questions to ask instead */

@@ -13,6 +13,7 @@ import type { Plan, Subject } from '../answers/study.ts';
 import type { NeighbourDirection } from '../model/citation.ts';
 import type { ListSummary } from '../model/reading-list.ts';
 import type { System } from '../model/system.ts';
+import type { Meaning } from '../questions/names.ts';
 import type { ReadOptions } from '../questions/read-question.ts';
 import type { Understanding } from '../questions/understand.ts';
 import type { CountedPaper, GraphStore, Page } from '../store/graph-store.ts';
@@ -90,6 +91,8 @@ export interface Engine {
   ): Promise<PrerequisitesAnswer>;
   /** What the words may mean, the likeliest first; words that mean nothing here throw `not-found`. */
   subjects(text: string, signal?: AbortSignal): Promise<readonly [Subject, ...Subject[]]>;
+  /** The same with the weight of each meaning; empty for words that mean nothing here. */
+  meanings(text: string): Promise<readonly Meaning[]>;
   /** The typed question behind a question in words, with its names resolved in this graph. */
   understand(text: string, options: ReadOptions, signal?: AbortSignal): Promise<Understanding>;
   /** What to read to understand a paper or topic, in stages and weeks, and why. */

@@ -1,7 +1,6 @@
 /** The paper that a person names: an identifier, a short name, a title. A name that means several gives the candidates. */
 import type { Paper } from '../answers/paper.ts';
 import { StemmaError } from '../model/errors.ts';
-import { fold } from '../model/folding.ts';
 import { parseIdentifier } from '../model/identifiers.ts';
 import { describePaper } from '../model/paper-label.ts';
 import type { Engine } from './engine.ts';
@@ -11,14 +10,13 @@ const shownCandidates = 5;
 /** @throws StemmaError `not-found`; `ambiguous` with the candidates, when the name is not exactly one paper's */
 export async function namedPaper(engine: Engine, name: string): Promise<Paper> {
   if (parseIdentifier(name) !== null) return engine.paper(name);
-  const candidates = await engine.search(name, 20);
-  const wanted = fold(name);
-  const isNamed = ({ shortName, title }: Paper) =>
-    (shortName !== undefined && fold(shortName) === wanted) || fold(title) === wanted;
-  const exact = candidates.filter(isNamed);
-  // A paper with a record of its own is meant rather than one known only from citations.
-  const full = exact.filter(({ status }) => status === 'full');
-  const meant = full.length > 0 ? full : exact.length > 0 ? exact : candidates;
+  const exact = (await engine.meanings(name)).filter(({ subject, isExact }) => isExact && subject.kind === 'paper');
+  const best = exact.filter(({ weight }) => weight === exact[0]!.weight).flatMap(({ subject }) => subject.papers);
+  // A guess is not good enough for a bibliography: words that are no name count only if one paper has them.
+  const meant =
+    best.length > 0
+      ? await Promise.all(best.map((id) => engine.paper(id)))
+      : await engine.search(name, shownCandidates);
   if (meant.length === 1) return meant[0]!;
   if (meant.length === 0) {
     throw new StemmaError('not-found', `No paper is called "${name}".`, {

@@ -1,8 +1,7 @@
 /** Opens the engine: it owns the store, the arrays and the snapshot file beside them. */
-import type { MainPathAnswer } from '../answers/paths.ts';
-import type { System } from '../model/system.ts';
-import { understand } from '../questions/understand.ts';
+
 import {
+  authorsDefaults,
   checkedLineageQuery,
   clustersDefaults,
   compareDefaults,
@@ -13,7 +12,10 @@ import {
   prerequisitesDefaults,
   similarDefaults,
   stemmaDefaults,
-} from './bounds.ts';
+} from '../answers/bounds.ts';
+import type { MainPathAnswer } from '../answers/paths.ts';
+import type { System } from '../model/system.ts';
+import { understand } from '../questions/understand.ts';
 import { clusterTurns } from './cluster-turns.ts';
 import type { Engine, EngineOptions } from './engine.ts';
 import { GraphHolder } from './memory/graph-holder.ts';
@@ -22,7 +24,7 @@ import { defaultMaxCitations, defaultScopeLimits, wholeGraphOnly } from './memor
 import { openSnapshotFile } from './memory/snapshot-file.ts';
 import { VersionCache } from './memory/version-cache.ts';
 import { findPapers } from './names/find-papers.ts';
-import { findSubjects } from './names/find-subjects.ts';
+import { findMeanings, findSubjects } from './names/find-subjects.ts';
 import { GraphNames } from './names/graph-names.ts';
 import { knownSystems } from './names/known-systems.ts';
 import { NamedThings } from './names/named-things.ts';
@@ -110,6 +112,7 @@ export function openEngine({
         signal,
       ),
     subjects: async (text, signal) => findSubjects(await namesOfGraph(signal), text),
+    meanings: async (text) => findMeanings(await namesOfGraph(undefined), text),
     understand: async (text, options, signal) => understand(text, await namesOfGraph(signal), options),
     plan: (query, signal) =>
       holder.consistently(
@@ -137,7 +140,7 @@ export function openEngine({
     authors: (query, signal) =>
       holder.consistently(
         aroundNeed(store, [query.of], ['items']),
-        (loaded) => authorsOf(store, loaded, { limit: 10, ...query }),
+        (loaded) => authorsOf(store, loaded, { ...authorsDefaults, ...query }),
         signal,
       ),
     similar: (query, signal) =>

@@ -42,3 +42,20 @@ export function restsOn(subject: string): string {
 export function onlyBeside(other: { readonly kind: string }): string {
   return other.kind === 'topic' ? '' : ' only';
 }
+
+interface TreeCounts {
+  readonly query: { readonly direction: 'ancestors' | 'descendants' };
+  readonly papers: readonly unknown[];
+  readonly truncated: { readonly total: number } | null;
+  readonly inPassing: number;
+}
+
+/** How the papers of a family tree relate to all that citations reach, which is what a list of descendants counts. */
+export function treeCount({ query, papers, truncated, inPassing }: TreeCounts): string {
+  const isUp = query.direction === 'ancestors';
+  const shown = truncated === null ? `${papers.length}` : `${papers.length} of ${truncated.total}`;
+  const tree = `${shown} ${isUp ? 'papers that it builds on' : 'papers that build on it'}`;
+  if (inPassing === 0) return tree;
+  const all = (truncated?.total ?? papers.length) + inPassing;
+  return `${tree}; ${inPassing} more ${isUp ? 'are cited' : 'cite these'} only in passing, ${all} in all`;
+}

@@ -1,5 +1,6 @@
 /** Checks requests against their schemas, and reports all invalid parameters together. */
 import type { z } from 'zod';
+import { fromText } from '../../graph/catalog/from-text.ts';
 import { shorten } from '../../graph/index.ts';
 import { HttpProblem } from './problem.ts';
 
@@ -9,8 +10,8 @@ export type InputPlace = 'path' | 'query' | 'body';
 const mostFaults = 20;
 
 /** The checked value. @throws HttpProblem `bad-input` with one line for each misfit */
-export function checkInput<S extends z.ZodObject>(schema: S, value: unknown, place: InputPlace): z.output<S> {
-  const result = schema.safeParse(value);
+export function checkInput<S extends z.ZodObject>(schema: S, value: object, place: InputPlace): z.output<S> {
+  const result = schema.safeParse(place === 'query' ? fromText(schema.shape, value) : value);
   if (result.success) return result.data;
   const faults = result.error.issues.flatMap((issue) => describeIssue(issue, schema, place));
   const errors = faults.slice(0, mostFaults);

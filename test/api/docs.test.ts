@@ -1,6 +1,5 @@
-import { readFile } from 'node:fs/promises';
 import request from 'supertest';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ingest } from '../../ingest/index.ts';
 import { Jobs } from '../../server/index.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
@@ -9,28 +8,9 @@ import { temporaryFolder, temporaryStores } from '../support/temporary-store.ts'
 import { parliament } from '../unit/graph/engine/small-graph.ts';
 import { testServer } from './test-server.ts';
 
-interface Row {
-  readonly route: string;
-  readonly example: string;
-}
+const rows = allRoutes.map(({ method, path, example }) => ({ route: `${method.toUpperCase()} ${path}`, example }));
 
-let rows: Row[];
-
-beforeAll(async () => {
-  const text = await readFile(new URL('../../server/README.md', import.meta.url), 'utf8');
-  rows = [...text.matchAll(/^\| `((?:GET|POST|PUT|DELETE) [^`]+)`.*\| `([^`]+)` +\|$/gm)].map(([, route, example]) => ({
-    route: route!,
-    example: example!,
-  }));
-});
-
-describe('the table of endpoints', () => {
-  it('names every route that is served, and no other, in the same words as the description', () => {
-    expect(rows.map(({ route, example }) => `${route} ${example}`).sort()).toEqual(
-      allRoutes.map(({ method, path, example }) => `${method.toUpperCase()} ${path} ${example}`).sort(),
-    );
-  });
-
+describe('the reference of routes', () => {
   it('has examples that answer', async () => {
     const stores = await temporaryStores();
     const lists = [

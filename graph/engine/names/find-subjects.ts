@@ -1,15 +1,21 @@
 /** What a name alone may mean, for questions that are asked by name: the command line's, and those of `?of=`. */
 import type { Subject } from '../../answers/study.ts';
 import { StemmaError } from '../../model/errors.ts';
-import { type Names, nameVariants } from '../../questions/names.ts';
+import { type Meaning, type Names, nameVariants } from '../../questions/names.ts';
+
+/** The likeliest first. */
+export async function findMeanings(names: Names, text: string): Promise<readonly Meaning[]> {
+  for (const { text: name, kinds } of nameVariants(text.trim())) {
+    const meanings = (await names.meanings(name)).filter(({ subject }) => kinds?.includes(subject.kind) ?? true);
+    if (meanings.length > 0) return meanings.sort((a, b) => b.weight - a.weight);
+  }
+  return [];
+}
 
 /** The likeliest first. @throws StemmaError `not-found` when nothing in the graph has to do with the words */
 export async function findSubjects(names: Names, text: string): Promise<readonly [Subject, ...Subject[]]> {
-  for (const { text: name, kinds } of nameVariants(text.trim())) {
-    const meanings = (await names.meanings(name)).filter(({ subject }) => kinds?.includes(subject.kind) ?? true);
-    const [likeliest, ...others] = [...meanings].sort((a, b) => b.weight - a.weight).map(({ subject }) => subject);
-    if (likeliest !== undefined) return [likeliest, ...others];
-  }
+  const [likeliest, ...others] = (await findMeanings(names, text)).map(({ subject }) => subject);
+  if (likeliest !== undefined) return [likeliest, ...others];
   throw new StemmaError('not-found', `Nothing in this graph is called "${text.slice(0, 80)}".`, {
     hint: 'Try the name of a paper, system or topic, or words of a title.',
   });

@@ -32,15 +32,20 @@ describe('stemma mcp', () => {
     const { tools } = await client.listTools();
     expect(tools.map(({ name }) => name).sort()).toEqual([
       'ask',
+      'authors',
       'compare',
       'compare-lists',
       'export',
       'lineage',
+      'main-path',
       'path',
       'plan',
       'prerequisites',
       'search',
+      'similar',
       'systems',
+      'topics',
+      'tree',
     ]);
     for (const { outputSchema } of tools) expect(outputSchema?.properties).toHaveProperty('status');
   });

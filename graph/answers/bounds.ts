@@ -1,6 +1,7 @@
 /** The bounds and defaults of questions, the same for the page, the command line and HTTP. */
-import type { LineageQuery } from '../answers/lineage.ts';
+
 import { StemmaError } from '../model/errors.ts';
+import type { LineageQuery } from './lineage.ts';
 
 export const lineageDefaults = { depth: 2, limit: 300 } as const;
 /** About as many as a tree can show with every paper named. */
@@ -10,6 +11,7 @@ export const fieldDefaults = { limit: 300 } as const;
 /** As many as a teacher would name. */
 export const prerequisitesDefaults = { limit: 12 } as const;
 export const similarDefaults = { limit: 20 } as const;
+export const authorsDefaults = { limit: 10 } as const;
 export const pathsDefaults = { limit: 5 } as const;
 /** Papers in each part of a comparison. */
 export const compareDefaults = { limit: 6 } as const;

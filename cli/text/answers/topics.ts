@@ -1,15 +1,6 @@
-/** `stemma topics`: which subjects the graph, or one subject, falls into, in two levels with their key papers. */
-import { type Cluster, type ClustersAnswer, labelsOf, type Paper } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
-import { counted } from '../text/report.ts';
-
-export async function topicsCommand(name: string | undefined, options: AskingOptions): Promise<void> {
-  await printAnswer(
-    options,
-    async (engine) => engine.clusters(name === undefined ? {} : { of: await subjectNamed(engine, name) }),
-    topicsInWords,
-  );
-}
+/** Clusters in two levels, with their key papers. */
+import { type Cluster, type ClustersAnswer, labelsOf, type Paper } from '../../../graph/index.ts';
+import { counted } from '../report.ts';
 
 export function topicsInWords({ clusters }: ClustersAnswer): string {
   return clusters

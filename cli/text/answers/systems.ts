@@ -1,10 +1,5 @@
-/** `stemma systems`: what people run that was built on a paper, topic or system. */
-import type { SystemsAnswer } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
-
-export async function systemsCommand(name: string, options: AskingOptions): Promise<void> {
-  await printAnswer(options, async (engine) => engine.systems(await subjectNamed(engine, name)), systemsInWords);
-}
+/** The software that was built on a paper, topic or system. */
+import type { SystemsAnswer } from '../../../graph/index.ts';
 
 const sides = {
   consistent: 'Consistent while the network is split',

@@ -1,15 +1,5 @@
-/** `stemma compare`: two papers, topics or systems beside each other. */
-import { type Comparison, describePaper, onlyBeside, restsOn } from '../../graph/index.ts';
-import { type AskingOptions, printAnswer, subjectNamed } from '../run/asking.ts';
-
-export async function compareCommand(names: readonly [string, string], options: AskingOptions): Promise<void> {
-  await printAnswer(
-    options,
-    async (engine) =>
-      engine.compare({ of: await subjectNamed(engine, names[0]), and: await subjectNamed(engine, names[1]) }),
-    comparisonInWords,
-  );
-}
+/** Two papers, topics or systems beside each other. */
+import { type Comparison, describePaper, onlyBeside, restsOn } from '../../../graph/index.ts';
 
 export function comparisonInWords(answer: Comparison): string {
   const { of, and, says, between, papers, totals, systems, toRead } = answer;

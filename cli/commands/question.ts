@@ -1,0 +1,49 @@
+/** Runs the command of a question of the catalog: `stemma tree`, `stemma path` and the others. */
+import { printable } from '../../app/printable.ts';
+import { inputSchema, questionContext } from '../../graph/catalog/definition.ts';
+import { fromText } from '../../graph/catalog/from-text.ts';
+import { type QuestionName, questions } from '../../graph/catalog/questions.ts';
+import { StemmaError, type Subject } from '../../graph/index.ts';
+import { type AskingOptions, withEngine } from '../run/asking.ts';
+import { answerNotes, namedTexts } from '../text/answer-text.ts';
+import { largeTopicNote } from '../text/completeness-note.ts';
+
+/** Arguments and options together, by the names of the parameters. */
+export type GivenOptions = AskingOptions & Readonly<Record<string, unknown>>;
+
+export async function questionCommand<N extends QuestionName>(name: N, given: GivenOptions): Promise<void> {
+  const input = checkedInput(name, given);
+  const answer = await withEngine(given, (engine) =>
+    questions[name].handle(input, questionContext(engine, undefined, reportMeanings)),
+  );
+  if (given.json === true) return void process.stdout.write(`${JSON.stringify(answer)}\n`);
+  const view = { limit: Number.POSITIVE_INFINITY, evidence: given.evidence === true, columns: process.stdout.columns };
+  process.stdout.write(printable(`${namedTexts[name](answer, view)}\n`));
+  const notes = answerNotes(answer, view, () => 'a higher --limit shows more');
+  if (notes !== null) process.stderr.write(printable(`\n${notes}\n`));
+}
+
+/** @throws StemmaError `wrong-use` naming every invalid option */
+export function checkedInput(name: QuestionName, given: GivenOptions): Record<string, unknown> {
+  const { parameters, command } = questions[name];
+  const own = Object.fromEntries(Object.keys(parameters).map((key) => [key, given[key]]));
+  const { data, error } = inputSchema(questions[name]).safeParse(fromText(parameters, own));
+  if (error === undefined) return data;
+  const faults = error.issues.map(({ path, message }) => {
+    const key = String(path[0]);
+    return `${command.arguments.includes(key) ? '' : `--${key} `}"${given[key]}": ${message}`;
+  });
+  throw new StemmaError('wrong-use', `${faults.join('; ')}.`, { hint: `See stemma ${name} --help.` });
+}
+
+/** Says on standard error what else a name may mean. */
+export function reportMeanings(name: string, [likeliest, ...others]: readonly [Subject, ...Subject[]]): void {
+  const also = others.slice(0, 3).map((other) => `the ${other.kind} "${other.text}"`);
+  if (also.length > 0) {
+    process.stderr.write(
+      printable(`"${name}" is taken as a ${likeliest.kind}; it may also mean ${also.join(', ')}.\n`),
+    );
+  }
+  const cut = largeTopicNote(likeliest);
+  if (cut !== null) process.stderr.write(printable(`${cut}\n`));
+}
