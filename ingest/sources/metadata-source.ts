@@ -1,4 +1,6 @@
 /** What a source of metadata can be asked, whatever stands behind it: a file, the graph itself, an API. */
+
+import type { Quote } from '../../graph/model/citation.ts';
 import type { Scheme } from '../../graph/model/identifiers.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { LookUpKey } from './look-up-key.ts';
@@ -13,6 +15,8 @@ export interface SourceCapabilities {
   readonly references: boolean;
   /** It tells who cites a record. */
   readonly citations?: boolean;
+  /** It takes all `CitingOptions`, and sends citing works with their reference lists. */
+  readonly filtersCitations?: boolean;
   /** It reaches over the network; such sources are left out offline. */
   readonly needsNetwork: boolean;
   /** How many questions it takes at once. */
@@ -32,6 +36,17 @@ export interface TitleQuery {
   readonly title: string;
   readonly authors: readonly string[];
   readonly year: number | null;
+}
+
+/** Narrows a request for citing works. Only sources with `filtersCitations` know more than `skip`. */
+export interface CitingOptions {
+  /** Works that are passed over and do not count toward the limit. */
+  readonly skip?: (record: SourceRecord) => boolean;
+  /** Further record keys, 49 at most: works that cite any of them count too. */
+  readonly orCiting?: readonly string[];
+  /** Only works published on this ISO date or later. */
+  readonly since?: string;
+  readonly newestFirst?: boolean;
 }
 
 export type SourceOperation = 'look-up' | 'search' | 'references' | 'citations';
@@ -70,7 +85,14 @@ export interface MetadataSource {
   /** The record's reference list in its order; empty when the source knows none. */
   references(recordKey: string, signal?: AbortSignal): Promise<readonly SourceReference[]>;
   /** Records that cite this one, most cited first where the source can tell. */
-  citations?(recordKey: string, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]>;
+  citations?(
+    recordKey: string,
+    limit: number,
+    signal?: AbortSignal,
+    options?: CitingOptions,
+  ): Promise<readonly SourceRecord[]>;
+  /** The citing sentence that came with an answer of `citations`, if it is worth quoting. */
+  quote?(citingKey: string, citedKey: string): Quote | undefined;
   /**
    * How works use their references, and what each adds in a sentence: records and reference lists of its own. Lists come
    * for the first works only, as many as the host's pace allows in half a minute.

@@ -4,7 +4,7 @@ import type { Answer } from '../http/api-client.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import { isSourceFailure } from '../http/failure.ts';
 import type { LookUpKey } from '../look-up-key.ts';
-import type { SourceCapabilities, TitleQuery } from '../metadata-source.ts';
+import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-source.ts';
 import { ApiSource, batches, idIn, type LookUpRequest } from '../shared/api-source.ts';
 import { doiOfArxivId } from '../shared/record-parts.ts';
 import { repeated } from '../source-planner.ts';
@@ -37,6 +37,7 @@ export class OpenAlexSource extends ApiSource {
     titleSearch: true,
     references: true,
     citations: true,
+    filtersCitations: true,
     needsNetwork: true,
     searchOrder: 2,
     searchesForAllWords: true,
@@ -51,16 +52,22 @@ export class OpenAlexSource extends ApiSource {
     return answer?.status === 200 ? this.#keepAll(answer.content) : [];
   }
 
-  async citations(recordKey: string, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+  async citations(
+    recordKey: string,
+    limit: number,
+    signal?: AbortSignal,
+    options: CitingOptions = {},
+  ): Promise<readonly SourceRecord[]> {
     const found = new Map<string, SourceRecord>();
-    const perPage = Math.min(100, limit);
+    const { skip } = options;
+    const perPage = skip === undefined ? Math.min(100, limit) : 100;
     for (let page = 1; found.size < limit; page++) {
-      const request = worksCiting(idIn(recordKey), page, perPage);
+      const request = worksCiting(idIn(recordKey), page, perPage, options);
       const answer = await this.ask('citations', [recordKey], request, signal);
       if (answer === null || answer.status !== 200) break;
       const { items, drops } = mapWorks(answer.content, this.context);
       this.note(drops);
-      for (const item of items) found.set(item.record.key, this.remember(item));
+      for (const item of items) if (skip?.(item.record) !== true) found.set(item.record.key, this.remember(item));
       // Totals are not to be trusted: a page that is not full is the last.
       if (items.length + drops.length < perPage || page * perPage >= 10_000) break;
     }
@@ -87,9 +94,9 @@ export class OpenAlexSource extends ApiSource {
     return worksByTitle({ title }, limit);
   }
 
-  /** As many pages as the record's count says; one when it says nothing. */
+  /** As many pages as the record's count says; as the limit takes when it says nothing. */
   protected override citationRequests(recordKey: string, limit: number): ApiRequest[] {
-    const counted = Math.min(limit, this.#citedBy.get(recordKey) ?? 1);
+    const counted = Math.min(limit, this.#citedBy.get(recordKey) ?? limit);
     const perPage = Math.min(100, limit);
     return repeated(worksCiting(idIn(recordKey), 1, perPage), Math.max(1, counted / perPage));
   }

@@ -3,8 +3,8 @@
  * credit; no `limit`; values of one filter joined by `|`; nothing with a comma in a filter.
  */
 import type { ApiRequest } from '../http/api-request.ts';
-import type { TitleQuery } from '../metadata-source.ts';
-import { batches } from '../shared/api-source.ts';
+import type { CitingOptions, TitleQuery } from '../metadata-source.ts';
+import { batches, idIn } from '../shared/api-source.ts';
 
 const fields = [
   'id',
@@ -84,10 +84,12 @@ export function fitsFilter(doi: string): boolean {
 }
 
 /** @param perPage at most 100 */
-export function worksCiting(id: string, page: number, perPage: number): ApiRequest {
+export function worksCiting(id: string, page: number, perPage: number, options: CitingOptions = {}): ApiRequest {
+  const { orCiting = [], since, newestFirst = false } = options;
+  const cites = `cites:${[id, ...orCiting.map(idIn)].join('|')}`;
   const request = list([
-    ['filter', `cites:${id}`],
-    ['sort', 'cited_by_count:desc'],
+    ['filter', since === undefined ? cites : `${cites},from_publication_date:${since}`],
+    ['sort', newestFirst ? 'publication_date:desc' : 'cited_by_count:desc'],
     ['page', String(page)],
     ['per_page', String(perPage)],
   ]);

@@ -1,6 +1,6 @@
 /** Semantic Scholar's papers as records. Pure. */
 import { z } from 'zod';
-import type { Influence } from '../../../graph/model/citation.ts';
+import type { Influence, Quote } from '../../../graph/model/citation.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { PaperType, ReferencesStatus } from '../../../graph/model/paper.ts';
 import { chooseQuote } from '../../../graph/model/quote.ts';
@@ -121,7 +121,7 @@ export function mapReferencePage(
 /** Without a sentence from the paper's text the flag says nothing: the text was not read. */
 function influenceIn({ contexts, intents, isInfluential }: z.output<typeof row>): { influence?: Influence } {
   if (contexts.length === 0 && intents.length === 0 && isInfluential !== true) return {};
-  const quote = chooseQuote(contexts.map((context) => ({ text: plainText(context) ?? '', source: 's2' as const })));
+  const quote = quoteAmong(contexts);
   return {
     influence: {
       ...(contexts.length === 0 ? {} : { mentions: contexts.length }),
@@ -132,14 +132,25 @@ function influenceIn({ contexts, intents, isInfluential }: z.output<typeof row>)
   };
 }
 
-export interface CitationPage extends Mapped<MappedRecord> {
+function quoteAmong(contexts: readonly string[]): Quote | undefined {
+  return chooseQuote(contexts.map((context) => ({ text: plainText(context) ?? '', source: 's2' as const })));
+}
+
+const citingRow = z.looseObject({ citingPaper: z.unknown(), contexts: list(z.string()) });
+
+export interface CitationPage extends Mapped<MappedRecord & { readonly quote?: Quote }> {
   readonly next: number | null;
 }
 
 export function mapCitationPage(content: unknown, context: MappingContext): CitationPage {
   const { data, next } = (content ?? {}) as { data?: unknown; next?: unknown };
-  const papers = Array.isArray(data) ? data.map((row) => (row as { citingPaper?: unknown } | null)?.citingPaper) : [];
-  return { ...mapMany(papers, context), next: typeof next === 'number' ? next : null };
+  const drops: Drop[] = [];
+  const items = (Array.isArray(data) ? data : []).flatMap((value) => {
+    const { citingPaper, contexts = [] } = citingRow.safeParse(value).data ?? {};
+    const [mapped, quote] = [mapPaper(citingPaper, context, drops), quoteAmong(contexts)];
+    return mapped === null ? [] : [quote === undefined ? mapped : { ...mapped, quote }];
+  });
+  return { items, drops, next: typeof next === 'number' ? next : null };
 }
 
 function mapPaper(value: unknown, context: MappingContext, drops: Drop[]): MappedRecord | null {

@@ -78,7 +78,7 @@ function isEmptyPage(content: unknown): boolean {
 
 /** @param limit at most `pageSize` */
 export function citationsOf(paperId: string, offset: number, limit: number): ApiRequest {
-  return neighbours(paperId, 'citations', ofPaper, offset, limit);
+  return neighbours(paperId, 'citations', ['contexts', ...ofPaper], offset, limit);
 }
 
 function neighbours(

@@ -2,10 +2,11 @@
  * Semantic Scholar: reference lists of what has no DOI, and how papers use their references. Its data may be shown with attribution, not passed on in bulk;
  * `attribution` is said wherever they were used.
  */
+import type { Quote } from '../../../graph/model/citation.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { LookUpKey } from '../look-up-key.ts';
-import type { SourceCapabilities, TitleQuery } from '../metadata-source.ts';
+import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-source.ts';
 import { ApiSource, batches, idIn, type LookUpRequest } from '../shared/api-source.ts';
 import { repeated } from '../source-planner.ts';
 import { mapBatch, mapCitationPage, mapReferencePage, mapSearch } from './mapping.ts';
@@ -38,6 +39,8 @@ export class SemanticScholarSource extends ApiSource {
     concurrency: 1,
   };
 
+  readonly #quotes = new Map<string, Quote>();
+
   async searchTitle(query: TitleQuery, _limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
     const answer = await this.ask('search', [query.title], this.searchRequest(query), signal);
     if (answer?.status !== 200) return [];
@@ -46,18 +49,30 @@ export class SemanticScholarSource extends ApiSource {
     return items.map((item) => this.remember(item));
   }
 
-  async citations(recordKey: string, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+  async citations(
+    recordKey: string,
+    limit: number,
+    signal?: AbortSignal,
+    { skip }: CitingOptions = {},
+  ): Promise<readonly SourceRecord[]> {
     const found: SourceRecord[] = [];
     for (let offset: number | null = 0; offset !== null && offset < lastOffset && found.length < limit; ) {
-      const request = citationsOf(idIn(recordKey), offset, Math.min(pageSize, limit));
+      const request = citationsOf(idIn(recordKey), offset, skip === undefined ? Math.min(pageSize, limit) : pageSize);
       const answer = await this.ask('citations', [recordKey], request, signal);
       if (answer?.status !== 200) break;
       const { items, drops, next } = mapCitationPage(answer.content, this.context);
       this.note(drops);
-      found.push(...items.map((item) => this.remember(item)));
+      for (const { record, quote } of items.filter((item) => skip?.(item.record) !== true)) {
+        found.push(record);
+        if (quote !== undefined) this.#quotes.set(`${record.key} ${recordKey}`, quote);
+      }
       offset = next !== null && next > offset ? next : null;
     }
     return found.slice(0, limit);
+  }
+
+  quote(citingKey: string, citedKey: string): Quote | undefined {
+    return this.#quotes.get(`${citingKey} ${citedKey}`);
   }
 
   async influence(works: readonly (readonly LookUpKey[])[], signal?: AbortSignal): Promise<Evidence> {
