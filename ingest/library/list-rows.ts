@@ -107,23 +107,6 @@ export class ListRows {
     return rows.map(([list]) => list);
   }
 
-  /** Lists under other ids than before. */
-  rename(moved: ReadonlyMap<string, string>): void {
-    if (moved.size === 0) return;
-    const tables = [
-      ['read_lists', 'id'],
-      ...['list_lines', 'line_papers', 'line_keys', 'list_decisions'].map((table) => [table, 'list']),
-    ];
-    // Two lists may change places, so that no id is free before all have left.
-    for (const [table, column] of tables) {
-      for (const id of moved.keys())
-        this.#connection.run(`UPDATE ${table} SET ${column} = ? WHERE ${column} = ?`, [`\u0001${id}`, id]);
-      for (const [id, now] of moved)
-        this.#connection.run(`UPDATE ${table} SET ${column} = ? WHERE ${column} = ?`, [now, `\u0001${id}`]);
-    }
-    this.#connection.run("UPDATE read_lists SET body = json_set(body, '$.id', id)");
-  }
-
   /** Lines, of any list, that mean the paper. */
   entriesFor(paper: string): { readonly list: string; readonly entry: StoredEntry }[] {
     const rows = this.#connection.all<[string, string]>(

@@ -65,7 +65,7 @@ export async function ingest(
 ): Promise<IngestReport> {
   const { library } = stores;
   const { onEvent = () => {}, signal } = options;
-  const lists = readGivenLists(request.lists, keptLists(library, request));
+  const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
   onEvent({ type: 'stage', stage: 'read', done: lists.given.length, total: lists.given.length });
   const decisions = parseListDecisions(await readListDecisions(library, lists, request));
   const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
@@ -85,13 +85,12 @@ async function mergeFound(
     throw new StemmaError('internal', 'Another process has done this ingest meanwhile; nothing was written.');
   }
   const { removeLists = [] } = request;
-  const lists = readGivenLists(request.lists, keptLists(library, request));
+  const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
   const decisions = await readListDecisions(library, lists, request);
   const formerly = checkDecided(parseListDecisions(storedDecisions(library))).decided;
   for (const id of removeLists) decisions.delete(id);
   onEvent({ type: 'stage', stage: 'merge', done: 0, total: 1 });
   const removed = library.lists.some(removeLists);
-  library.lists.rename(lists.moved);
   const { inForce } = await updateLibrary(library, {
     evidence: gatherEvidence(library, request.collections, found),
     given: lists.given,
@@ -102,7 +101,6 @@ async function mergeFound(
     searched: found.online.searched,
     signal,
   });
-  library.notes.note({ lists: [...lists.moved].flat() });
   keepDecisions(library, decisions);
   signal?.throwIfAborted();
   onEvent({ type: 'stage', stage: 'merge', done: 1, total: 1 });

@@ -32,7 +32,7 @@ export async function readListDecisions(
   lists: ReadLists,
   { lists: inputs, home }: DecidedLists,
 ): Promise<Map<string, DecisionsAt>> {
-  const decisions = new Map([...storedDecisions(library)].map(([id, at]) => [lists.moved.get(id) ?? id, at]));
+  const decisions = storedDecisions(library);
   for (const [at, { list }] of lists.given.entries()) {
     const { decisions: json, decisionsFile, name } = inputs[at]!;
     const found = json === undefined && home !== undefined ? await findDecisions(list, home) : undefined;

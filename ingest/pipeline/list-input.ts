@@ -6,6 +6,7 @@ import { StemmaError } from '../../graph/model/errors.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { assignListIds } from '../library/list-ids.ts';
 import type { PostedList } from '../library/posted-lists.ts';
+import { postedAsFile } from '../library/upgrade/posted-files.ts';
 import { decodeText, longestBibliography } from '../read/entry/decode-text.ts';
 import type { ReadListResult } from '../read/entry/read-item.ts';
 import {
@@ -161,32 +162,32 @@ async function decoded(
 /** Lists as an ingest takes them, with ids that no two share. */
 export interface ReadLists {
   readonly given: readonly ReadList[];
-  /** Former ids of untouched lists that gave theirs up, and the new ones. */
-  readonly moved: ReadonlyMap<string, string>;
 }
 
 /**
  * Parses lists, and gives each the id of the list with the same origin, else a new one that no other list has.
  * @throws StemmaError `bad-input` for a list without entries; what the readers say
  */
-export function readGivenLists(inputs: readonly ListText[], known: readonly ReadingList[]): ReadLists {
-  const read = inputs.map((input) => readGiven(input, known));
-  const { ids, moved } = assignListIds(
+export function readGivenLists(inputs: readonly ListText[], known: readonly ReadingList[], home?: string): ReadLists {
+  const read = inputs.map((input) => readGiven(input, known, home));
+  const ids = assignListIds(
     known,
     read.map(({ list }) => list),
   );
   return {
     given: read.map((one) => ({ ...one, list: { ...one.list, id: ids.get(one.list.origin)! } })),
-    moved,
   };
 }
 
-function readGiven(input: ListText, known: readonly ReadingList[]): ReadList {
+function readGiven(input: ListText, known: readonly ReadingList[], home: string | undefined): ReadList {
   const format = input.format ?? detectFormat(input.text, input.origin);
   const text = input.adds === true ? withFormerLines(input, known) : input.text;
   const result = input.adds === true ? readListText(text, { name: input.name, format }) : readOnce(input, format);
   if (result.items.length === 0) throw noEntries(input, result);
-  const origin = input.origin === standardInput ? `${standardInput}:${result.title}` : input.origin;
+  const origin =
+    input.origin === standardInput
+      ? `${standardInput}:${result.title}`
+      : (postedAsFile(input, known, home) ?? input.origin);
   const former = known.find((list) => list.origin === origin);
   const list: ReadingList = {
     id: former?.id ?? '',

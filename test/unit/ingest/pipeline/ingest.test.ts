@@ -181,28 +181,21 @@ describe('ingesting again', () => {
     expect(again.changes).toEqual({ moves: [], papers: [], lists: ['consensus'] });
   });
 
-  it('two lists of the same title are two, and neither their ids nor anything else tells which came first', async () => {
-    const copy = { ...list, origin: '/elsewhere/consensus.md', text: smallList.replace('# Consensus', '# Consensus!') };
-    const decided = (id: string) => JSON.stringify({ version: 1, list: id, entries: {} });
-    const [first, second, together] = [await temporaryStores(), await temporaryStores(), await temporaryStores()];
-    const reading = { ...none, sources: [smallBibliography()] };
-    await ingest(first, { ...reading, lists: [{ ...list, decisions: decided('list') }] });
-    expect((await first.graph.lists()).map(({ id }) => id)).toEqual(['consensus']);
-    await ingest(first, { ...reading, lists: [copy] });
-    await ingest(second, { ...reading, lists: [copy] });
-    await ingest(second, { ...reading, lists: [{ ...list, decisions: decided('list') }] });
-    await ingest(together, { ...reading, lists: [{ ...list, decisions: decided('list') }, copy] });
-    for (const store of [first, second, together]) {
-      expect((await store.graph.lists()).map(({ id, title }) => [id, title])).toEqual([
-        ['consensus', 'Consensus!'],
-        ['lists-consensus', 'Consensus'],
-      ]);
-      expect(store.library.lists.decisions().get('lists-consensus')).toBe(decided('list'));
-      expect(store.library.lists.decisions().get('consensus')).toBeUndefined();
-      expect(await contentsOf(store)).toEqual(await contentsOf(together));
-    }
-    await ingest(first, { ...reading, lists: [copy] });
-    expect((await first.graph.lists()).length).toBe(2);
+  it('a list keeps its id and decisions when another of the same title is added', async () => {
+    const [z, a] = ['z.md', 'a.md'].map((name) => ({ origin: `/lists/${name}`, name, text: smallList }));
+    const decisions = JSON.stringify({ version: 1, list: 'consensus', entries: {} });
+    const stores = await temporaryStores();
+    const ids = () => stores.library.lists.all().map(({ id, origin }) => [id, origin]);
+    await ingest(stores, { ...none, lists: [{ ...z, decisions }] });
+    await ingest(stores, { ...none, lists: [a] });
+    expect(ids()).toEqual([
+      ['a', a.origin],
+      ['consensus', z.origin],
+    ]);
+    expect([...stores.library.lists.decisions()]).toEqual([['consensus', decisions]]);
+    await ingest(stores, { ...none, removeLists: ['consensus'] });
+    await ingest(stores, { ...none, lists: [a] });
+    expect(ids()).toEqual([['a', a.origin]]);
   });
 
   it('lists whose names differ in a sign or after sixty letters are different lists, with ids that say so', async () => {
