@@ -12,7 +12,7 @@ import type { SettingName } from './settings.ts';
 export interface Config {
   /** Where library and cache lie. */
   readonly home: string;
-  /** The file `stemma.db` there. */
+  /** The file `stemma.db` there, or the file that `STEMMA_STORE` names. */
   readonly library: string;
   /** The `bolt://` or `neo4j://` address of the graph; null: it lies in the library's file. */
   readonly store: string | null;
@@ -63,10 +63,12 @@ export function readConfig(env: Environment): Config {
   const reader = new EnvironmentReader(env);
   const home = absolute(reader.text('HOME') ?? envPaths('stemma', { suffix: '' }).data);
   const host = reader.host('HOST') ?? '127.0.0.1';
+  const store = reader.store('STORE');
+  const isFile = store !== null && !isServerAddress(store);
   const config: Config = {
     home,
-    library: join(home, 'stemma.db'),
-    store: reader.store('STORE'),
+    library: isFile ? absolute(store) : join(home, 'stemma.db'),
+    store: isFile ? null : store,
     neo4j: {
       user: reader.text('NEO4J_USER') ?? 'neo4j',
       password: reader.text('NEO4J_PASSWORD'),
@@ -166,9 +168,8 @@ class EnvironmentReader {
       if (!URL.canParse(value)) this.#report(name, null, 'is not an address like neo4j://localhost:7687');
       return value;
     }
-    const isFile = !/^[a-z][a-z0-9+]+:\/\//i.test(value);
-    const instead = isFile ? '; for a file, set STEMMA_HOME to the folder in which its stemma.db lies' : '';
-    this.#report(name, null, `is not a bolt:// or neo4j:// address${instead}`);
+    if (!/^[a-z][a-z0-9+]+:\/\//i.test(value)) return value;
+    this.#report(name, null, 'is not a bolt:// or neo4j:// address, or the path of a file');
     return null;
   }
 

@@ -1,6 +1,6 @@
 /** Opens what every command needs: the configuration, and the store or engine that it names. */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { bundledQuestions, bundledSystems } from '../data/index.ts';
 import {
   type Engine,
@@ -144,7 +144,7 @@ export function openConfiguredEngine(
 
 /** Beside a database file; for a server, in the home folder. */
 function snapshotFolder(config: Config): string {
-  const folder = config.store === null ? config.home : join(config.home, 'snapshots');
+  const folder = config.store === null ? dirname(config.library) : join(config.home, 'snapshots');
   mkdirSync(folder, { recursive: true });
   return folder;
 }

@@ -4,7 +4,7 @@ import type { SourceName } from '../ingest/sources/source-names.ts';
 const described = {
   HOME: 'The data folder, with everything in its file `stemma.db`; default that of the platform',
   STORE:
-    'A Neo4j server for the graph, as `bolt://` or `neo4j://`; without it the graph lies in the file of `STEMMA_HOME`',
+    'A Neo4j server for the graph, as `bolt://` or `neo4j://`, or a SQLite file for library and graph; default `stemma.db` in `STEMMA_HOME`',
   NEO4J_USER: 'Who logs in there; default `neo4j`',
   NEO4J_PASSWORD: 'The password',
   NEO4J_DATABASE: "The database; default the user's own",

@@ -13,10 +13,10 @@ export async function copyCommand(
   store: string | undefined,
   { files, replace = false }: { readonly files?: string; readonly replace?: boolean } = {},
 ): Promise<void> {
-  if (store === undefined && files === undefined) {
+  const config = { ...configure(store === undefined ? {} : { store }), library: configure().library };
+  if ((store === undefined || config.store === null) && files === undefined) {
     throw new StemmaError('wrong-use', 'stemma copy needs the address of a Neo4j server, or --files with a folder.');
   }
-  const config = configure(store === undefined ? {} : { store });
   const library = openLibrary({ path: config.library, create: false });
   // The library's own file can always hold the graph: files are written from there.
   const opened =

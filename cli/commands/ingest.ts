@@ -59,7 +59,8 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
       if (report === null) continue;
       const told = describeOnline(report.online, online).map((line) => `${line}\n`);
       if (options.json !== true) process.stderr.write(told.join(''));
-      process.stdout.write(options.json === true ? `${JSON.stringify(report)}\n` : describeReport(report));
+      const asJson = () => `${JSON.stringify({ ...report, counts: stores.library.works.evidenceCounts() })}\n`;
+      process.stdout.write(options.json === true ? asJson() : describeReport(report));
       if (report.online.missing.length > 0) process.exitCode = exitCodes.partsMissing;
     }
   } finally {

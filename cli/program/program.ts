@@ -85,7 +85,10 @@ function addIngest(program: Command): void {
 function addImport(program: Command): void {
   program
     .command('import')
-    .argument('<files...>', 'papers.csv and citations.csv, .graphml, or JSON Lines of papers with references')
+    .argument(
+      '<files...>',
+      'papers.csv and citations.csv, Pajek .net, .graphml, or JSON Lines of papers with references',
+    )
     .description('import an existing citation graph')
     .option('--name <name>', "the source's name with every citation (default: the first file's)")
     .option('--reversed', 'arcs run from the cited to the citing paper')

@@ -14,11 +14,11 @@ const patienceMs = 20_000;
 const mostMemory = 2000;
 
 /** @param main the program's own file */
-export function runInProcess(config: Pick<Config, 'home' | 'store'>, main: string): RunTask {
+export function runInProcess(config: Pick<Config, 'home' | 'store' | 'library'>, main: string): RunTask {
   return (task, { onEvent, signal }) =>
     new Promise((resolve, reject) => {
       const child = spawn(process.execPath, [`--max-old-space-size=${mostMemory}`, main, ...argumentsOf(task)], {
-        env: { ...process.env, STEMMA_HOME: config.home, STEMMA_STORE: config.store ?? '' },
+        env: { ...process.env, STEMMA_HOME: config.home, STEMMA_STORE: config.store ?? config.library },
         stdio: ['ignore', 'pipe', 'pipe'],
       });
       const stop = () => {

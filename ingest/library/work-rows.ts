@@ -20,6 +20,17 @@ export interface ReplacedWorks {
   readonly aliases: ReadonlyMap<string, string>;
 }
 
+export interface EvidenceCounts {
+  readonly records: number;
+  readonly references: number;
+  readonly works: number;
+  readonly stubs: number;
+  /** References to the citing work itself; they make no citation. */
+  readonly selfCitations: number;
+  /** References by the rule that matched them to a work. */
+  readonly byRule: Readonly<Record<string, number>>;
+}
+
 export class WorkRows {
   readonly #connection: Connection;
 
@@ -128,6 +139,19 @@ export class WorkRows {
       else known.push(alias);
     }
     return aliases;
+  }
+
+  /** Totals of the whole library, without imported graphs. Reads an index of all references. */
+  evidenceCounts(): EvidenceCounts {
+    const [records] = this.#connection.get<[number]>('SELECT count(record) FROM forms')!;
+    const rules = this.#connection.all<[string, number]>(
+      `SELECT iif(cited.work = citing.work, 'self-citation', coalesce(cited.rule, 'no-title')), count(*)
+         FROM reference_strings AS s LEFT JOIN forms AS cited ON cited.n = s.form
+         LEFT JOIN forms AS citing ON citing.record = s.record GROUP BY 1 ORDER BY 1`,
+    );
+    const byRule = Object.fromEntries(rules);
+    const references = rules.reduce((sum, [, count]) => sum + count, 0);
+    return { records, references, ...this.counts(), selfCitations: byRule['self-citation'] ?? 0, byRule };
   }
 
   counts(): { readonly works: number; readonly stubs: number } {

@@ -36,7 +36,6 @@ describe('a list that cannot be read', () => {
       2,
       /\n {2}--store is not a bolt:\/\/ or neo4j:\/\/ address/,
     ],
-    ['a file as store', ['x.md', '--store', 'x.db'], 2, /--store is not .* set STEMMA_HOME to the folder/],
     ['an unknown option', ['--wrong', 'x.md'], 2, /unknown option '--wrong'/],
   ])('%s is refused with one clear message, and nothing is stored', async (_name, args, code, message) => {
     const home = await temporaryFolder();

@@ -11,6 +11,7 @@ import { followIfThere } from '../follow-library.ts';
 import { readCsv } from './csv-graph.ts';
 import { readGraphml } from './graphml-graph.ts';
 import { readJsonl } from './jsonl-graph.ts';
+import { readPajek } from './pajek-graph.ts';
 import { type ReadGraph, type ReadyItem, readyPaper, toStored } from './ready-graph.ts';
 import { type ImportReport, storeStaged } from './store-staged.ts';
 
@@ -35,6 +36,8 @@ export interface ImportOptions {
 const readers: Readonly<Record<string, ReadGraph>> = {
   '.csv': readCsv,
   '.tsv': readCsv,
+  '.net': readPajek,
+  '.paj': readPajek,
   '.graphml': readGraphml,
   '.jsonl': readJsonl,
   '.ndjson': readJsonl,

@@ -71,10 +71,11 @@ describe('the environment', () => {
     }
   });
 
-  it('has no file as the graph of its own: its folder is the data folder', () => {
-    expect(problemsOf({ STEMMA_STORE: 'graphs/papers.db' })).toMatch(
-      /STEMMA_STORE is not .* set STEMMA_HOME to the folder/,
-    );
+  it('takes a file as store for library and graph', () => {
+    expect(readConfig({ STEMMA_STORE: 'graphs/papers.db' })).toMatchObject({
+      library: resolve('graphs/papers.db'),
+      store: null,
+    });
   });
 
   it('never repeats a secret in a message', () => {
