@@ -1,19 +1,12 @@
 /** Where things stand in a JSON text that people edit, so that messages can name the line. */
+import { type JSONVisitor, visit } from 'jsonc-parser';
+
 export interface JsonPlaces {
   /** Line (from 1) of each member of an object and each element of an array, by path. */
   readonly lines: ReadonlyMap<string, number>;
   /** Members that stand twice in their object; the last one counts. */
   readonly repeated: readonly { readonly path: readonly string[]; readonly line: number }[];
 }
-
-interface Open {
-  readonly isObject: boolean;
-  readonly path: readonly string[];
-  key: string | null;
-  index: number;
-}
-
-const tokens = /"(?:[^"\\]|\\.)*"|[{}[\]:,]|[^\s{}[\]:,"]+/g;
 
 export function pathKey(...path: readonly (string | number)[]): string {
   return path.join('\n');
@@ -23,38 +16,34 @@ export function pathKey(...path: readonly (string | number)[]): string {
 export function jsonPlaces(text: string): JsonPlaces {
   const lines = new Map<string, number>();
   const repeated: { path: readonly string[]; line: number }[] = [];
-  const open: Open[] = [];
-  let line = 1;
-  let read = 0;
-  for (const { 0: token, index } of text.matchAll(tokens)) {
-    for (; read < index; read++) if (text[read] === '\n') line++;
-    const top = open.at(-1);
-    if (token === ':') continue;
-    if (token === ',') {
-      if (top !== undefined) nextMember(top);
-    } else if (token === '}' || token === ']') open.pop();
-    else if (top?.isObject === true && top.key === null) {
-      top.key = JSON.parse(token) as string;
-      const path = [...top.path, top.key];
-      if (lines.has(pathKey(...path))) repeated.push({ path, line });
-      lines.set(pathKey(...path), line);
-    } else {
-      const path = top === undefined ? [] : [...top.path, top.key ?? String(top.index)];
-      if (top?.isObject === false) lines.set(pathKey(...path), line);
-      if (token === '{' || token === '[') open.push({ isObject: token === '{', path, key: null, index: 0 });
-    }
-  }
+  const onElement = (line: number, path: readonly (string | number)[]) => {
+    if (typeof path.at(-1) === 'number') lines.set(pathKey(...path), line + 1);
+  };
+  walk(text, {
+    onObjectProperty(name, _offset, _length, line, _column, parent) {
+      const path = [...parent().map(String), name];
+      if (lines.has(pathKey(...path))) repeated.push({ path, line: line + 1 });
+      lines.set(pathKey(...path), line + 1);
+    },
+    onObjectBegin: (_offset, _length, line, _column, path) => onElement(line, path()),
+    onArrayBegin: (_offset, _length, line, _column, path) => onElement(line, path()),
+    onLiteralValue: (_value, _offset, _length, line, _column, path) => onElement(line, path()),
+  });
   return { lines, repeated };
 }
 
-function nextMember(open: Open): void {
-  open.key = null;
-  open.index++;
+/** The line of the first syntax error. */
+export function syntaxErrorLine(text: string): number | null {
+  let first: number | null = null;
+  walk(text, { onError: (_code, _offset, _length, line) => (first ??= line + 1) });
+  return first;
 }
 
-/** The line of a syntax error, when the engine's message tells where it is. */
-export function syntaxErrorLine(text: string, message: string): number | null {
-  const position = /position (\d+)/.exec(message);
-  if (position === null) return /end of JSON/i.test(message) ? text.split('\n').length : null;
-  return text.slice(0, Number(position[1])).split('\n').length;
+function walk(text: string, visitor: JSONVisitor): void {
+  try {
+    visit(text, visitor, { disallowComments: true });
+  } catch (error) {
+    // The parser is recursive. Messages do without a line number if the nesting exhausts the stack.
+    if (!(error instanceof RangeError)) throw error;
+  }
 }

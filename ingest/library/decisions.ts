@@ -77,7 +77,7 @@ function parseObject(json: string, path: string): Record<string, unknown> {
     if (isObject(value)) return value;
   } catch (cause) {
     const { message } = cause as Error;
-    const line = syntaxErrorLine(json, message);
+    const line = syntaxErrorLine(json);
     throw new StemmaError('bad-input', `${path}${line === null ? '' : `:${line}`}: not JSON (${message}).`, {
       hint: 'Correct the file there; until then nothing is changed.',
       cause,

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeWhole } from './whole-file.ts';
+import { writeWhole } from '../../graph/files/write-whole.ts';
 
 export interface PostedList {
   /** As the sender gave it: the same name later is the same list, edited. */

@@ -2,6 +2,7 @@
  * Runs ingests for the server one after the other, since a store has one writer. `run` does the work, outside of the
  * server's thread.
  */
+import PQueue from 'p-queue';
 import { StemmaError, shorten } from '../../graph/index.ts';
 import type { IngestEvent, IngestStage, LineProgress, OnIngestEvent } from '../../ingest/index.ts';
 
@@ -58,7 +59,7 @@ export class Jobs {
   readonly #run: RunTask | undefined;
   readonly #now: () => Date;
   readonly #jobs = new Map<string, Running>();
-  #last = Promise.resolve();
+  readonly #queue = new PQueue({ concurrency: 1 });
   #count = 0;
   #isClosing = false;
 
@@ -108,9 +109,9 @@ export class Jobs {
     };
     const job: Running = { view, task, controller: new AbortController(), listeners: new Set(), onEnd };
     this.#jobs.set(id, job);
-    this.#last = this.#last.then(() => this.#runJob(job, run));
+    void this.#queue.add(() => this.#runJob(job, run));
     this.#forgetOld();
-    return job.view;
+    return view;
   }
 
   /** Stops the job soon and keeps what it stored. Does nothing to a finished job. */
@@ -136,7 +137,7 @@ export class Jobs {
   async close(): Promise<void> {
     this.#isClosing = true;
     for (const { view } of this.#jobs.values()) if (!isEnded(view.status)) this.cancel(view.id);
-    await this.#last;
+    await this.#queue.onIdle();
   }
 
   async #runJob(job: Running, run: RunTask): Promise<void> {

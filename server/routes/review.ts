@@ -1,4 +1,5 @@
 /** Reviewing a list: its open entries, and a person's decisions. */
+import PQueue from 'p-queue';
 import type { z } from 'zod';
 import { type Engine, isStemmaError, parseIdentifier, StemmaError, shorten } from '../../graph/index.ts';
 import {
@@ -50,21 +51,15 @@ export const reviewRoutes: readonly AnyRoute[] = [
     query: noQuery,
     body: decisionBody,
     response: decided,
-    handle: ({ params, body }, context) => oneByOne(() => decide(params.list, body, context)),
+    handle: ({ params, body }, context) => deciding.add(() => decide(params.list, body, context)),
   }),
 ];
 
 /** So long a person waits for an ingest that writes. */
 const writerPatienceMs = 2_000;
 
-let last: Promise<unknown> = Promise.resolve();
-
 /** Runs decisions one at a time: two at once would overwrite each other's file. */
-function oneByOne<T>(work: () => Promise<T>): Promise<T> {
-  const next = last.then(work);
-  last = next.catch(() => undefined);
-  return next;
-}
+const deciding = new PQueue({ concurrency: 1 });
 
 async function decide(listId: string, body: Body, context: RouteContext) {
   const { engine, config, jobs } = context;

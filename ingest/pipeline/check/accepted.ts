@@ -1,9 +1,10 @@
 /** Findings that are as the list's maintainer wants them: they stand among the decisions beside the list, and are not reported again. */
+
+import { writeWhole } from '../../../graph/files/write-whole.ts';
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
 import { noDecisions, parseDecisions } from '../../library/decisions.ts';
 import { withAccepted } from '../../library/decisions-edit.ts';
 import { findDecisions } from '../../library/decisions-file.ts';
-import { writeWhole } from '../../library/whole-file.ts';
 import type { Finding } from './finding.ts';
 import { findingKey } from './since.ts';
 

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { writeWhole } from '../../../../graph/files/write-whole.ts';
 import { withDecision } from '../../../../ingest/library/decisions-edit.ts';
 import { findDecisions } from '../../../../ingest/library/decisions-file.ts';
 import type { Stores } from '../../../../ingest/library/stores.ts';
-import { writeWhole } from '../../../../ingest/library/whole-file.ts';
 import { ingest } from '../../../../ingest/pipeline/ingest.ts';
 import { identifierList, type ListText, postedList } from '../../../../ingest/pipeline/list-input.ts';
 import { settle } from '../../../../ingest/pipeline/review/settle.ts';

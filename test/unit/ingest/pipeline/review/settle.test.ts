@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { writeWhole } from '../../../../../graph/files/write-whole.ts';
 import { type Decision, withDecision } from '../../../../../ingest/library/decisions-edit.ts';
 import { decisionsPathAtHome } from '../../../../../ingest/library/decisions-file.ts';
 import type { Stores } from '../../../../../ingest/library/stores.ts';
-import { writeWhole } from '../../../../../ingest/library/whole-file.ts';
 import { ingest } from '../../../../../ingest/pipeline/ingest.ts';
 import { reviewEntries, searchCandidates } from '../../../../../ingest/pipeline/review/review-entries.ts';
 import { settle } from '../../../../../ingest/pipeline/review/settle.ts';
