@@ -1,5 +1,6 @@
 /** What a source behind an API says of itself, so that one line in `registry.ts` makes it known. */
 import type { ApiClient } from './http/api-client.ts';
+import type { ApiRequest } from './http/api-request.ts';
 import type { HostPolicy } from './http/host-policy.ts';
 import type { MetadataSource } from './metadata-source.ts';
 import type { MappingContext } from './shared/record-parts.ts';
@@ -16,6 +17,12 @@ export interface SourceRegistration {
   /** For people. */
   readonly title: string;
   readonly baseUrl: string;
+  /** A cheap request that the API never answers with 404: it tells a wrong `STEMMA_<NAME>_URL` from an unknown work. */
+  readonly probe: ApiRequest;
+  /** It is asked only when `--sources` names it. */
+  readonly isOptIn?: true;
+  /** It answers only callers who give an e-mail address. */
+  readonly needsMailto?: true;
   /** How the host wants to be asked by this caller. */
   host(caller: Caller): Omit<HostPolicy, 'name' | 'baseUrl'>;
   create(client: ApiClient, context: MappingContext): MetadataSource;

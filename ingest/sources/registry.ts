@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { arxiv } from './arxiv/registration.ts';
-import { Budgets } from './budget.ts';
+import { Budgets, type KeyedBudget } from './budget.ts';
 import { crossref } from './crossref/registration.ts';
 import { dataCite } from './datacite/registration.ts';
 import { dblp } from './dblp/registration.ts';
@@ -43,7 +43,7 @@ export interface SourceSettings {
 }
 
 export interface OpenOptions {
-  /** Names of sources; all unless given. */
+  /** Names of sources; all but the opt-in ones unless given. */
   readonly names?: readonly string[];
   readonly offline?: boolean;
   readonly refresh?: boolean;
@@ -68,14 +68,9 @@ export interface OpenSources {
 /** @throws StemmaError `wrong-use` for a name that no source has */
 export function openSources(settings: SourceSettings, options: OpenOptions = {}): OpenSources {
   const { clock = systemClock } = options;
-  const chosen = choose(options.names);
+  const chosen = choose(settings, options);
   const transport = options.transport ?? networkTransport();
-  const file = join(settings.home, 'budgets.json');
-  const granted = chosen.flatMap((one) => {
-    const limit = one.dailyCredits?.(callerOf(settings, one));
-    return limit === undefined ? [] : [[one.name, limit] as const];
-  });
-  const budgets = new Budgets(Object.fromEntries(granted), file);
+  const budgets = openBudgets(settings, chosen);
   const cache = diskCache(join(settings.home, 'cache'));
   const context = { thisYear: new Date(clock.now()).getUTCFullYear() };
   const sources = chosen.map((registration) => {
@@ -91,6 +86,7 @@ export function openSources(settings: SourceSettings, options: OpenOptions = {})
       offline,
       refresh,
       userAgent: `Stemma/${settings.version}`,
+      ...(baseUrl === registration.baseUrl ? {} : { probe: registration.probe }),
       ...(onWarning === undefined ? {} : { onWarning }),
       ...(onParked === undefined ? {} : { onParked }),
       ...(random === undefined ? {} : { random }),
@@ -105,13 +101,30 @@ export function openSources(settings: SourceSettings, options: OpenOptions = {})
   return { sources, budgets, registrations: chosen, clock, withoutKey, close };
 }
 
-function choose(names: readonly string[] | undefined): readonly SourceRegistration[] {
+function openBudgets(settings: SourceSettings, chosen: readonly SourceRegistration[]): Budgets {
+  const keyless: Record<string, number> = {};
+  const keyed: Record<string, KeyedBudget> = {};
+  for (const registration of chosen) {
+    const { name, dailyCredits } = registration;
+    if (dailyCredits === undefined) continue;
+    const { key, mailto } = callerOf(settings, registration);
+    keyless[name] = dailyCredits({ key: null, mailto });
+    if (key !== null) keyed[name] = { key, limit: dailyCredits({ key, mailto }) };
+  }
+  return new Budgets(keyless, join(settings.home, 'budgets.json'), keyed);
+}
+
+function choose({ mailto }: SourceSettings, { names, onWarning }: OpenOptions): readonly SourceRegistration[] {
   const unknown = names?.find((name) => !(sourceNames as readonly string[]).includes(name));
   if (unknown !== undefined) {
     const hint = `Sources: ${sourceNames.join(', ')}.`;
     throw new StemmaError('wrong-use', `There is no source "${unknown}".`, { hint });
   }
-  return registrations.filter(({ name }) => names?.includes(name) ?? true);
+  const wanted = registrations.filter(({ name, isOptIn }) => names?.includes(name) ?? isOptIn !== true);
+  const unusable = wanted.filter(({ needsMailto }) => needsMailto === true && mailto === null);
+  for (const { title } of unusable)
+    onWarning?.(`${title} is not asked: it needs your e-mail address in STEMMA_MAILTO.`);
+  return wanted.filter((one) => !unusable.includes(one));
 }
 
 function callerOf(settings: SourceSettings, registration: SourceRegistration) {

@@ -1,10 +1,12 @@
 import type { SourceRegistration } from '../registration.ts';
 import { ArxivSource } from './arxiv-source.ts';
+import { entriesByIds } from './requests.ts';
 
 export const arxiv: SourceRegistration = {
   name: 'arxiv',
   title: 'arXiv',
   baseUrl: 'https://export.arxiv.org',
+  probe: entriesByIds(['1706.03762']),
   host: () => ({
     concurrency: 1,
     kinds: { request: { perSecond: 1 / 3.1 } },

@@ -1,11 +1,13 @@
 import { usualBreaker, usualRetry } from '../http/host-policy.ts';
 import type { SourceRegistration } from '../registration.ts';
 import { CrossrefSource } from './crossref-source.ts';
+import { worksByDois } from './requests.ts';
 
 export const crossref: SourceRegistration = {
   name: 'crossref',
   title: 'Crossref',
   baseUrl: 'https://api.crossref.org',
+  probe: worksByDois(['10.1145/359545.359563']),
   host: ({ key, mailto }) => ({
     concurrency: mailto === null && key === null ? 1 : 3,
     // Five sixths of what the host allows to those who say who they are, and to the others.

@@ -1,20 +1,19 @@
 /**
  * Raw answers on disk, so that a second run asks nothing and a better mapping costs no requests. One compressed file an
  * answer, named by a hash of the request without anything of who asked; written beside and renamed, so that a killed run
- * leaves no half file. A damaged file counts as absent.
+ * leaves no half file. A damaged file counts as absent. Calls are synchronous, since a trip through the thread pool costs
+ * more than such a small file.
  */
 import { randomUUID } from 'node:crypto';
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
-import { gunzip, gzip } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { StemmaError } from '../../../graph/model/errors.ts';
 
 export interface CachedAnswer {
   readonly status: number;
   /** Milliseconds since 1970. */
   readonly fetchedAt: number;
-  readonly contentType: string;
   readonly body: string;
 }
 
@@ -27,19 +26,14 @@ export interface AnswerCache {
 /** Answers of this age are removed; only offline runs would still take them. */
 const longestKeptMs = 180 * 24 * 3600 * 1000;
 
-const compress = promisify(gzip);
-const decompress = promisify(gunzip);
-
 /** A cache in this folder, which is made when it is first written to. */
 export function diskCache(folder: string): AnswerCache {
   const swept = new Set<string>();
   const fileOf = (source: string, key: string) => join(folder, source, key.slice(0, 2), `${key}.json.gz`);
   return {
     async read(source, key) {
-      const bytes = await readFile(fileOf(source, key)).catch(() => undefined);
-      if (bytes === undefined) return undefined;
       try {
-        return asAnswer(JSON.parse((await decompress(bytes)).toString('utf8')));
+        return asAnswer(JSON.parse(gunzipSync(readFileSync(fileOf(source, key))).toString('utf8')));
       } catch {
         return undefined;
       }
@@ -47,16 +41,16 @@ export function diskCache(folder: string): AnswerCache {
     async write(source, key, answer) {
       const file = fileOf(source, key);
       const beside = `${file}.${randomUUID()}.part`;
-      const bytes = await compress(JSON.stringify(answer));
+      const bytes = gzipSync(JSON.stringify(answer));
       try {
-        await mkdir(dirname(file), { recursive: true });
-        await writeFile(beside, bytes);
-        await rename(beside, file);
+        mkdirSync(dirname(file), { recursive: true });
+        writeFileSync(beside, bytes);
+        renameSync(beside, file);
         if (swept.has(dirname(file))) return;
         swept.add(dirname(file));
-        await removeOld(dirname(file), answer.fetchedAt - longestKeptMs);
+        removeOld(dirname(file), answer.fetchedAt - longestKeptMs);
       } catch (cause) {
-        await rm(beside, { force: true }).catch(() => undefined);
+        if (existsSync(beside)) rmSync(beside);
         throw new StemmaError(
           'store-unavailable',
           `Answers cannot be kept in ${folder} (${(cause as Error).message}).`,
@@ -71,12 +65,12 @@ export function diskCache(folder: string): AnswerCache {
 }
 
 /** A folder at a time, when it is written to anyway, so that no run reads the whole cache. */
-async function removeOld(folder: string, before: number): Promise<void> {
-  for (const name of await readdir(folder)) {
+function removeOld(folder: string, before: number): void {
+  for (const name of readdirSync(folder)) {
     const file = join(folder, name);
     // Another process may have removed it.
-    const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: before }));
-    if (mtimeMs < before) await rm(file, { force: true });
+    const mtimeMs = statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? before;
+    if (mtimeMs < before) rmSync(file, { force: true });
   }
 }
 
@@ -92,8 +86,7 @@ export function memoryCache(): AnswerCache {
 }
 
 function asAnswer(value: unknown): CachedAnswer | undefined {
-  const { status, fetchedAt, contentType, body } = value as Partial<CachedAnswer>;
-  if (typeof status !== 'number' || typeof fetchedAt !== 'number') return undefined;
-  if (typeof contentType !== 'string' || typeof body !== 'string') return undefined;
-  return { status, fetchedAt, contentType, body };
+  const { status, fetchedAt, body } = value as Partial<CachedAnswer>;
+  if (typeof status !== 'number' || typeof fetchedAt !== 'number' || typeof body !== 'string') return undefined;
+  return { status, fetchedAt, body };
 }

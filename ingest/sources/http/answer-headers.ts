@@ -43,7 +43,8 @@ export function statedBudget(headers: Headers, now: number): StatedBudget | null
   const remaining = number(headers['x-ratelimit-remaining']);
   const reset = number(headers['x-ratelimit-reset']);
   if (remaining === null || reset === null) return null;
-  return { limit: number(headers['x-ratelimit-limit']), remaining, resetsAt: now + reset * 1000 };
+  const prepaid = positive(headers['x-ratelimit-onetime-remaining']) ?? 0;
+  return { limit: number(headers['x-ratelimit-limit']), remaining: remaining + prepaid, resetsAt: now + reset * 1000 };
 }
 
 function intervalSeconds(text: string | undefined): number | null {

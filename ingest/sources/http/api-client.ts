@@ -2,37 +2,27 @@
  * Asks one host, politely: from the cache when it can, else in its lane, again when that may help, and not at all while the
  * host is parked. What comes back is an answer with a status; what could not be had is a `SourceFailure`.
  */
-import type { AnswerCache, CachedAnswer } from './answer-cache.ts';
-import { contentOf, statedReason, statedWait } from './answer-content.ts';
-import { retryAfter, statedBudget, statedLimits } from './answer-headers.ts';
+import { contentOf } from './answer-content.ts';
+import { failureIn } from './answer-failure.ts';
+import { statedBudget, statedLimits } from './answer-headers.ts';
 import { type ApiRequest, requestKey, wireRequest } from './api-request.ts';
-import { backoff, isRetriedStatus, waitAfter } from './backoff.ts';
+import { backoff, waitAfter } from './backoff.ts';
 import { Breaker, TrialUnderWay } from './breaker.ts';
-import type { Clock } from './clock.ts';
 import { type FailureReason, isSourceFailure, isTransient, SourceFailure } from './failure.ts';
+import { type Answer, type CacheOptions, HostCache } from './host-cache.ts';
 import { type HostPolicy, usualRetry } from './host-policy.ts';
 import { Lane } from './lane.ts';
 import type { Spending } from './spending.ts';
 import type { Transport, WireAnswer } from './transport.ts';
 
-export interface Answer {
-  readonly status: number;
-  /** The parsed JSON, or the text when XML was asked for; null when the status is not 200. */
-  readonly content: unknown;
-  readonly fetchedAt: number;
-  readonly fromCache: boolean;
-}
+export type { Answer };
 
-export interface ClientOptions {
-  readonly clock: Clock;
+export interface ClientOptions extends CacheOptions {
   readonly transport: Transport;
-  readonly cache: AnswerCache;
   readonly spending: Spending;
-  /** Only the cache answers. */
-  readonly offline?: boolean;
-  /** The cache is written, not read. */
-  readonly refresh?: boolean;
   readonly userAgent: string;
+  /** A request that the API never answers with 404. It is sent once, if the first answer of a run is a 404. */
+  readonly probe?: ApiRequest;
   /** In [0, 1), for the waits between tries. */
   readonly random?: () => number;
   readonly onWarning?: (message: string) => void;
@@ -46,48 +36,58 @@ export interface RequestCounts {
   fromCache: number;
   /** Of those sent, how many brought an answer. */
   answered: number;
-  /** Questions that stayed without an answer. */
+  /** Requests that stayed without an answer. */
   failed: number;
 }
 
-/** One question through all its tries. */
-interface Question {
+/** One request through all its tries. */
+interface Call {
   readonly request: ApiRequest;
-  readonly key: string;
+  readonly breaker: Breaker;
   readonly signal: AbortSignal | undefined;
   /** It is the one that tries whether a parked host is back. */
   isTrial: boolean;
   /** When its last try began. */
   triedAt: number;
+  /** Its last try carried the key. */
+  hadKey: boolean;
   /** It was answered with what the request takes for doubtful; the second time that is believed. */
   wasDoubted: boolean;
 }
 
-const days = 24 * 3600 * 1000;
-/** How long an answer is taken from the cache: what was not found may be there soon. */
-const longestAge = { found: 30 * days, notFound: 7 * days };
-/** What rarely changes within a minute: no connection at all, and a page in between that sends callers elsewhere. */
+/** Rarely changes within a minute, so one retry serves all requests. */
 const lastingReasons: ReadonlySet<FailureReason> = new Set(['unreachable', 'redirected']);
+/** Concerns every request to the host, which is therefore parked. */
+const parkingReasons: ReadonlySet<FailureReason> = new Set([
+  ...lastingReasons,
+  'certificate',
+  'refused',
+  'challenge',
+  'proxy',
+  'no-api',
+]);
 
 export class ApiClient {
   readonly policy: HostPolicy;
+  readonly cache: HostCache;
   readonly counts: RequestCounts = { sent: 0, fromCache: 0, answered: 0, failed: 0 };
   readonly #options: ClientOptions;
   readonly #lane: Lane;
   readonly #breaker: Breaker;
+  readonly #searchBreaker: Breaker;
   readonly #underWay = new Map<string, { answer: Promise<Answer>; signal: AbortSignal | undefined }>();
-  #withoutKey = false;
+  #sendsKey: boolean;
+  /** Whether the base URL leads to the API; unknown until the first answer. */
+  #isApi: Promise<boolean> | boolean | undefined;
 
   constructor(policy: HostPolicy, options: ClientOptions) {
     this.policy = policy;
+    this.cache = new HostCache(policy, options);
     this.#options = options;
     this.#breaker = new Breaker(policy.name, policy.breaker, (until) => options.onParked?.(policy.name, until));
-    this.#lane = new Lane(policy, options.clock, () => this.#breaker.throwIfParked(options.clock.now()));
-  }
-
-  /** Milliseconds since 1970 until which the host is not asked; 0 when it may be. */
-  get parkedUntil(): number {
-    return this.#breaker.parkedUntil(this.#options.clock.now());
+    this.#searchBreaker = new Breaker(policy.name, policy.breaker);
+    this.#lane = new Lane(policy, options.clock);
+    this.#sendsKey = (policy.identity?.credentialHeaders ?? []).length > 0;
   }
 
   /** What is left of the day's budget; null when the host has none. */
@@ -101,17 +101,23 @@ export class ApiClient {
    */
   async ask(request: ApiRequest, signal?: AbortSignal): Promise<Answer> {
     const key = requestKey(this.policy.baseUrl, request);
-    if (request.once === true) return this.#answer(request, key, signal);
     const underWay = this.#underWay.get(key);
     // One caller's abort must not take the answer from another: shared only by those who would abort together.
     if (underWay !== undefined && underWay.signal === signal) return underWay.answer;
-    const answer = this.#answer(request, key, signal).finally(() => this.#underWay.delete(key));
+    const answer = this.#answer(request, signal).finally(() => this.#underWay.delete(key));
     this.#underWay.set(key, { answer, signal });
     return answer;
   }
 
-  async #answer(request: ApiRequest, key: string, signal: AbortSignal | undefined): Promise<Answer> {
-    const cached = request.once === true ? undefined : await this.#fromCache(request, key);
+  /** The answer, if it needs no request. */
+  async cached(request: ApiRequest): Promise<Answer | undefined> {
+    const answer = await this.cache.read(request);
+    if (answer !== undefined) this.counts.fromCache++;
+    return answer;
+  }
+
+  async #answer(request: ApiRequest, signal: AbortSignal | undefined): Promise<Answer> {
+    const cached = await this.cached(request);
     if (cached !== undefined) return cached;
     try {
       if (this.#options.offline === true) {
@@ -119,172 +125,154 @@ export class ApiClient {
           wasAsked: false,
         });
       }
-      return await this.#fromHost(request, key, signal);
+      const answer = await this.#fromHost(request, signal);
+      await this.#checkBaseUrl(answer, signal);
+      this.counts.answered++;
+      if (request.uncached !== true) await this.cache.write(request, answer);
+      return answer;
     } catch (error) {
       if (isSourceFailure(error)) this.counts.failed++;
       throw error;
     }
   }
 
-  async #fromCache(request: ApiRequest, key: string): Promise<Answer | undefined> {
-    if (this.#options.refresh === true && this.#options.offline !== true) return undefined;
-    const cached = await this.#options.cache.read(this.policy.name, key);
-    if (cached === undefined || !this.#isFresh(cached)) return undefined;
-    const { status, fetchedAt, body } = cached;
-    const content = contentOf(request, status, body);
-    // Kept by a version that believed more: asked for again.
-    if (content === undefined) return undefined;
-    this.counts.fromCache++;
-    return { status, fetchedAt, fromCache: true, content };
+  /** A 404 means "unknown work" only if it comes from the API. */
+  async #checkBaseUrl({ status }: Answer, signal: AbortSignal | undefined): Promise<void> {
+    const { probe } = this.#options;
+    if (status !== 404 || probe === undefined) {
+      this.#isApi = true;
+      return;
+    }
+    // A refusal, or a spent budget, is the API's too.
+    this.#isApi ??= this.#fromHost(probe, signal).then(
+      (answer) => answer.status !== 404,
+      () => true,
+    );
+    const isApi = await this.#isApi;
+    signal?.throwIfAborted();
+    if (isApi) return;
+    const { name, baseUrl } = this.policy;
+    const detail = `${new URL(baseUrl).host} answers every request with 404: check STEMMA_${name.toUpperCase()}_URL`;
+    const failure = new SourceFailure(name, 'no-api', detail, { status });
+    this.#gaveUp(this.#breaker, failure);
+    throw failure;
   }
 
-  /** Offline an old answer is better than none. */
-  #isFresh({ status, fetchedAt }: CachedAnswer): boolean {
-    if (this.#options.offline === true) return true;
-    return this.#options.clock.now() - fetchedAt <= (status === 200 ? longestAge.found : longestAge.notFound);
-  }
-
-  async #fromHost(request: ApiRequest, key: string, signal: AbortSignal | undefined): Promise<Answer> {
-    const { clock, random = Math.random } = this.#options;
-    const question: Question = { request, key, signal, isTrial: false, triedAt: 0, wasDoubted: false };
+  async #fromHost(request: ApiRequest, signal: AbortSignal | undefined): Promise<Answer> {
+    const breaker = request.isSearch === true ? this.#searchBreaker : this.#breaker;
+    const call: Call = { request, breaker, signal, isTrial: false, triedAt: 0, hadKey: false, wasDoubted: false };
+    const throwIfParked = () => {
+      for (const one of [this.#breaker, breaker]) one.throwIfParked(this.#options.clock.now());
+    };
     for (let failures = 0; ; ) {
-      if (!question.isTrial) await this.#breaker.trialEnded(signal);
+      if (!call.isTrial) await breaker.trialEnded(signal);
       try {
-        return await this.#lane.depart(request.kind, () => this.#attempt(question), signal);
+        return await this.#lane.depart(request.kind, () => this.#attempt(call), signal, throwIfParked);
       } catch (error) {
         if (error instanceof TrialUnderWay) continue;
         failures++;
-        if (!isSourceFailure(error) || !this.#mayRetry(question, error, failures)) {
-          if (isSourceFailure(error)) this.#gaveUp(error);
-          if (question.isTrial) this.#breaker.gaveUp();
+        if (!isSourceFailure(error) || !this.#mayRetry(call, error, failures)) {
+          if (isSourceFailure(error)) this.#gaveUp(breaker, error);
+          if (call.isTrial) breaker.gaveUp();
           throw error;
         }
-        const isLasting = lastingReasons.has(error.reason);
-        // A host that was not reached needs no long rest.
-        const usual = backoff(isLasting ? usualRetry : this.policy.retry, failures, random());
-        const wait = waitAfter(error, clock.now(), failures, usual);
-        // All questions to the host wait, not only the one that was refused.
-        const isForAll = isLasting || error.reason === 'throttled' || error.reason === 'server-error';
-        if (isForAll) this.#lane.pauseUntil(clock.now() + wait);
-        else await clock.sleep(wait, signal);
+        await this.#backOff(error, failures, signal);
       }
     }
   }
 
-  #mayRetry(question: Question, error: SourceFailure, failures: number): boolean {
+  async #backOff(error: SourceFailure, failures: number, signal: AbortSignal | undefined): Promise<void> {
+    const { clock, random = Math.random } = this.#options;
+    const isLasting = lastingReasons.has(error.reason);
+    // A host that was not reached needs no long rest.
+    const usual = backoff(isLasting ? usualRetry : this.policy.retry, failures, random());
+    const wait = waitAfter(error, clock.now(), failures, usual);
+    // All requests to the host wait, not only the one that was refused.
+    const isForAll = isLasting || error.reason === 'throttled' || error.reason === 'server-error';
+    if (isForAll) this.#lane.pauseUntil(clock.now() + wait);
+    else await clock.sleep(wait, signal);
+  }
+
+  #mayRetry(call: Call, error: SourceFailure, failures: number): boolean {
     const { tries, triesWhenThrottled = tries, retriesForbidden = false } = this.policy.retry;
-    if (question.request.once === true) return false;
-    if (error.reason === 'refused')
-      return (retriesForbidden && error.status === 403 && failures < 2) || this.#dropKey(error);
+    if (error.reason === 'refused' && error.wasAsked) {
+      if (retriesForbidden && error.status === 403 && failures < 2) return true;
+      if (call.hadKey) this.#dropKey(error);
+      return call.hadKey;
+    }
     if (!isTransient(error)) return false;
     if (error.reason === 'throttled') {
       this.#lane.slowDown();
       return failures < triesWhenThrottled;
     }
-    // One second try serves all questions.
-    const isLasting =
-      lastingReasons.has(error.reason) && this.#breaker.isStillAway(this.#options.clock.now(), question);
+    const isLasting = lastingReasons.has(error.reason) && call.breaker.isStillAway(this.#options.clock.now(), call);
     return failures < tries && !isLasting;
   }
 
-  /** The end of a question: what it says of the host's standing. */
-  #gaveUp(error: SourceFailure): void {
+  /** Counts a request that failed for good against the host. */
+  #gaveUp(breaker: Breaker, error: SourceFailure): void {
     const now = this.#options.clock.now();
-    const { openMs } = this.policy.breaker;
-    const [, detail = error.message] = error.message.split(/^[^:]*: /);
-    if (!error.wasAsked) return;
-    const isLasting = lastingReasons.has(error.reason) || error.reason === 'certificate' || error.reason === 'refused';
-    if (isLasting) this.#breaker.park(now + openMs, detail, error.reason);
-    else if (isTransient(error)) this.#breaker.failed(now, detail, error.reason);
+    const { reason, detail, wasAsked } = error;
+    if (wasAsked && parkingReasons.has(reason)) breaker.park(now + this.policy.breaker.openMs, detail, reason);
+    else if (isTransient(error)) breaker.failed(now, detail, reason);
   }
 
-  async #attempt(question: Question): Promise<Answer> {
+  async #attempt(call: Call): Promise<Answer> {
     const { clock, spending, transport, userAgent } = this.#options;
-    const { request, signal } = question;
-    question.isTrial = this.#breaker.check(clock.now(), question.isTrial);
-    question.triedAt = clock.now();
-    spending.spend(this.policy.name, request.cost ?? 0, clock.now());
+    const { request, signal } = call;
+    call.isTrial = call.breaker.check(clock.now(), call.isTrial);
+    call.triedAt = clock.now();
+    call.hadKey = this.#sendsKey;
+    spending.spend(this.policy.name, request.cost ?? 0, clock.now(), request.reserve);
     this.counts.sent++;
     const answer = await transport.send(
-      wireRequest(this.policy, request, { userAgent, signal, withoutKey: this.#withoutKey }),
+      wireRequest(this.policy, request, { userAgent, signal, withoutKey: !call.hadKey }),
     );
-    this.#learn(request.kind, answer);
-    return await this.#judge(question, answer);
+    this.#lane.obey(request.kind, statedLimits(answer.headers));
+    const budget = statedBudget(answer.headers, clock.now());
+    if (budget !== null && call.hadKey === this.#sendsKey) spending.learn(this.policy.name, budget, clock.now());
+    return this.#judge(call, answer);
   }
 
-  #learn(kind: string, { headers }: WireAnswer): void {
-    const { clock, spending } = this.#options;
-    this.#lane.obey(kind, statedLimits(headers));
-    const budget = statedBudget(headers, clock.now());
-    if (budget !== null) spending.learn(this.policy.name, budget, clock.now());
-  }
-
-  async #judge(question: Question, { status, headers, body }: WireAnswer): Promise<Answer> {
-    const { clock, cache } = this.#options;
-    const { request, key } = question;
-    const now = clock.now();
-    if (isRetriedStatus(status)) throw this.#throttledOrBroken(request, status, retryAfter(headers, now), body);
-    if (status === 401 || status === 403) {
-      const reason = statedReason(body, Object.values(this.policy.identity?.headers ?? {}));
-      throw this.#failure('refused', status, reason === null ? 'refuses to answer' : `refuses: "${reason}"`);
+  #judge(call: Call, answer: WireAnswer): Answer {
+    const { request, breaker } = call;
+    const { status, body } = answer;
+    const now = this.#options.clock.now();
+    const failure = failureIn(answer, request, this.policy, now);
+    if (failure !== null) {
+      this.#obeyWait(call, failure);
+      throw failure;
     }
-    if (status >= 500) throw this.#failure('server-error', status, 'fails');
+    const bad = (what: string) => new SourceFailure(this.policy.name, 'bad-answer', `${what} (${status})`, { status });
     const content = contentOf(request, status, body);
     if (status === 200 && (content === undefined || request.isAnswer?.(content) === false)) {
-      throw this.#failure('bad-answer', status, 'answers something else than was asked for');
+      throw bad('answers something other than what was requested');
     }
-    if (status === 200 && request.isDoubtful?.(content) === true && !question.wasDoubted) {
-      question.wasDoubted = true;
-      throw this.#failure('bad-answer', status, 'answers what can hardly be');
+    if (status === 200 && request.isDoubtful?.(content) === true && !call.wasDoubted) {
+      call.wasDoubted = true;
+      throw bad('gives an implausible answer');
     }
-    this.#breaker.succeeded(question.isTrial);
-    question.isTrial = false;
-    this.counts.answered++;
-    const contentType = headers['content-type'] ?? '';
-    const isKept = request.once !== true && (status === 200 || (status >= 400 && status < 500));
-    if (isKept) await cache.write(this.policy.name, key, { status, fetchedAt: now, contentType, body });
-    return { status, content: content ?? null, fetchedAt: now, fromCache: false };
+    breaker.succeeded(call.isTrial);
+    call.isTrial = false;
+    return { status, content, body, fetchedAt: now, fromCache: false };
   }
 
-  #throttledOrBroken(request: ApiRequest, status: number, wait: number | null, body: string): SourceFailure {
-    const { retry, name } = this.policy;
-    const now = this.#options.clock.now();
-    const named = wait ?? statedWait(body);
-    const until = named === null ? {} : { until: now + named };
-    if (named !== null && named > retry.longestWaitMs) {
-      if (/budget/i.test(body)) return this.#budgetSpent(request, status, now + named);
-      const why = `asks to wait (${status})`;
-      this.#breaker.park(now + named, why);
-      return new SourceFailure(name, 'parked', why, { status, until: now + named });
-    }
-    const reason = status === 429 || (status === 503 && named !== null) ? 'throttled' : 'server-error';
-    const what = reason === 'throttled' ? `too many requests (${status})` : `fails (${status})`;
-    return new SourceFailure(name, reason, what, { status, ...until });
-  }
-
-  /** What costs nothing may still be asked, unless it was that which was refused. */
-  #budgetSpent({ cost = 0 }: ApiRequest, status: number, until: number): SourceFailure {
+  /** Parks the host for a long wait. When the budget is spent, free requests go on unless one of those was refused. */
+  #obeyWait({ request: { cost = 0 }, breaker }: Call, { reason, detail, until }: SourceFailure): void {
+    if (until === null || (reason !== 'parked' && reason !== 'budget')) return;
     const { clock, spending } = this.#options;
-    const { name } = this.policy;
-    const why = "the day's budget is spent";
-    if (cost === 0) this.#breaker.park(until, why, 'budget');
-    else if ((spending.remaining(name, clock.now()) ?? cost) >= cost) {
-      spending.learn(name, { limit: null, remaining: 0, resetsAt: until }, clock.now());
+    if (reason === 'parked' || cost === 0) breaker.park(until, detail, reason);
+    else if ((this.remainingBudget() ?? cost) >= cost) {
+      spending.learn(this.policy.name, { limit: null, remaining: 0, resetsAt: until }, clock.now());
     }
-    return new SourceFailure(name, 'budget', why, { status, until });
   }
 
-  #failure(reason: FailureReason, status: number, what: string): SourceFailure {
-    return new SourceFailure(this.policy.name, reason, `${what} (${status})`, { status });
-  }
-
-  /** The host may refuse the key only: asks without it from now on. @returns whether there was one */
-  #dropKey({ message }: SourceFailure): boolean {
-    const keys = this.policy.identity?.credentialHeaders ?? [];
-    if (this.#withoutKey || keys.length === 0) return false;
-    this.#withoutKey = true;
+  /** The host may refuse the key only: asks without it from now on. */
+  #dropKey({ message }: SourceFailure): void {
+    if (!this.#sendsKey) return;
+    this.#sendsKey = false;
     this.#lane.slowDown();
+    this.#options.spending.dropKey(this.policy.name);
     this.#options.onWarning?.(`${message}. It is asked without the key from now on.`);
-    return true;
   }
 }

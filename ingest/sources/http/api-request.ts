@@ -14,8 +14,12 @@ export interface ApiRequest {
   readonly expects: 'json' | 'xml';
   /** What it costs of the host's daily budget. */
   readonly cost?: number;
-  /** Asking the same again gives something else (a scroll): neither cached, shared nor repeated. */
-  readonly once?: boolean;
+  /** It is not sent if fewer credits than these would be left. */
+  readonly reserve?: number;
+  /** A search, at a host that refuses searches first under load: its refusal pauses only other searches. */
+  readonly isSearch?: boolean;
+  /** The answer is not written to the cache. */
+  readonly uncached?: boolean;
   /** Larger answers than usual are expected and may take this long, in milliseconds. */
   readonly timeoutMs?: number;
   /** False for an answer with status 200 that is none: asked again. */

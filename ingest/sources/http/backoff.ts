@@ -5,13 +5,6 @@
 import type { SourceFailure } from './failure.ts';
 import type { RetryPolicy } from './host-policy.ts';
 
-/** Statuses after which the same request may succeed. */
-const retried: ReadonlySet<number> = new Set([408, 425, 429, 500, 502, 503, 504]);
-
-export function isRetriedStatus(status: number): boolean {
-  return retried.has(status);
-}
-
 /**
  * Milliseconds to wait after the `failures`-th failure of a request.
  * @param failures from 1

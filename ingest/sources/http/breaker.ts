@@ -28,11 +28,6 @@ export class Breaker {
     this.#onParked = onParked;
   }
 
-  /** Milliseconds since 1970 until which it is parked; 0 when it is not. */
-  parkedUntil(now: number): number {
-    return now < this.#until ? this.#until : 0;
-  }
-
   /**
    * To be called before each request.
    * @param isTrial what the call for the question's last try gave

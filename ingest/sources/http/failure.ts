@@ -12,6 +12,9 @@ export type FailureReason =
   | 'refused' // 401 or 403
   | 'redirected' // to another host, where nothing is sent
   | 'certificate'
+  | 'challenge' // a page that only a browser gets past
+  | 'no-api' // every request gets 404
+  | 'proxy' // the proxy's setting is invalid, or the proxy refuses
   | 'budget' // the day's budget is spent
   | 'parked' // told or decided to wait until later
   | 'offline'; // not asked: offline, and not in the cache
@@ -19,6 +22,8 @@ export type FailureReason =
 export class SourceFailure extends StemmaError {
   readonly source: string;
   readonly reason: FailureReason;
+  /** The message without the source's name. */
+  readonly detail: string;
   /** HTTP status, when there was an answer. */
   readonly status: number | null;
   /** When it may be asked again, in milliseconds since 1970; null when nobody said. */
@@ -36,6 +41,7 @@ export class SourceFailure extends StemmaError {
     this.name = 'SourceFailure';
     this.source = source;
     this.reason = reason;
+    this.detail = detail;
     this.status = options.status ?? null;
     this.until = options.until ?? null;
     this.wasAsked = options.wasAsked ?? true;

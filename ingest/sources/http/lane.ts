@@ -23,18 +23,11 @@ export class Lane {
   readonly #clock: Clock;
   readonly #headroom: number;
   readonly #places: PQueue;
-  readonly #throwIfParked: () => void;
   readonly #kinds: ReadonlyMap<string, Kind>;
   #notBefore = 0;
 
-  /** @param throwIfParked called before each wait: a question to a host that is not asked now fails without waiting */
-  constructor(
-    policy: Pick<HostPolicy, 'concurrency' | 'kinds' | 'headroom'>,
-    clock: Clock,
-    throwIfParked: () => void = () => {},
-  ) {
+  constructor(policy: Pick<HostPolicy, 'concurrency' | 'kinds' | 'headroom'>, clock: Clock) {
     this.#clock = clock;
-    this.#throwIfParked = throwIfParked;
     this.#headroom = policy.headroom ?? 5 / 6;
     this.#places = new PQueue({ concurrency: policy.concurrency });
     this.#kinds = new Map(
@@ -52,13 +45,19 @@ export class Lane {
 
   /**
    * Runs the task when its kind's pace and the places allow.
+   * @param throwIfParked called before each wait, so that a request to a paused host fails without waiting
    * @throws the signal's reason when it is aborted while waiting; what the task throws
    */
-  async depart<T>(kindName: string, task: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  async depart<T>(
+    kindName: string,
+    task: () => Promise<T>,
+    signal?: AbortSignal,
+    throwIfParked = () => {},
+  ): Promise<T> {
     const kind = this.#kinds.get(kindName);
     if (kind === undefined) throw new Error(`no kind of request "${kindName}"`);
     const { underWay } = await kind.departures.add(async () => {
-      await this.#pace(kind, signal);
+      await this.#pace(kind, signal, throwIfParked);
       return await this.#takePlace(kind, task, signal);
     });
     return underWay;
@@ -86,10 +85,10 @@ export class Lane {
     return this.#kinds.get(kindName)?.spacingMs ?? 0;
   }
 
-  async #pace(kind: Kind, signal: AbortSignal | undefined): Promise<void> {
+  async #pace(kind: Kind, signal: AbortSignal | undefined, throwIfParked: () => void): Promise<void> {
     for (;;) {
       signal?.throwIfAborted();
-      this.#throwIfParked();
+      throwIfParked();
       const wait = Math.max(kind.last + kind.spacingMs, this.#notBefore) - this.#clock.now();
       if (wait <= 0) return;
       await this.#clock.sleep(wait, signal);

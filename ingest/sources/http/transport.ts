@@ -5,6 +5,7 @@
 import type { Response } from 'undici';
 import type { Headers } from './answer-headers.ts';
 import { SourceFailure } from './failure.ts';
+import { ProxyError } from './proxy.ts';
 import { BadRedirect, follow, type Network, openWays, readBody, rootCause, type Ways } from './wire.ts';
 
 export interface WireRequest {
@@ -74,7 +75,11 @@ function failureOf(request: WireRequest, error: unknown, isLate: boolean): Sourc
   const place = placeOf(url);
   if (isLate) return new SourceFailure(source, 'timeout', `${place} did not answer within ${timeoutMs / 1000} s`);
   if (error instanceof BadRedirect) return new SourceFailure(source, 'redirected', `${place} ${error.message}`);
+  if (error instanceof ProxyError) return new SourceFailure(source, 'proxy', error.message);
   const cause = rootCause(error) as NodeJS.ErrnoException | undefined;
+  const gateway = /^Proxy response \((\d+)\)/.exec(cause?.message ?? '')?.[1];
+  if (gateway !== undefined)
+    return new SourceFailure(source, 'unreachable', `the proxy cannot reach ${place} (${gateway})`);
   const code = cause?.code ?? cause?.name ?? 'unknown';
   if (certificate.test(code)) {
     return new SourceFailure(source, 'certificate', `the certificate of ${place} is not valid (${code})`);

@@ -2,6 +2,7 @@
 import type { LookupAddress } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import type { buildConnector, Dispatcher, RequestInit, Response } from 'undici';
+import { proxyFailure, proxyFor } from './proxy.ts';
 
 /** Loaded with the first request: most commands ask nobody, and it is a third of what they would load. */
 const undici = () => import('undici');
@@ -21,20 +22,20 @@ export interface Ways {
 /** @param lookup looks names up for direct connections; the system's unless given */
 export function openWays(lookup?: LookupFunction, network: Network = {}): Ways {
   const connect = { timeout: 10_000 };
-  const open = async () => {
-    const { Agent, EnvHttpProxyAgent } = await undici();
-    const direct = new Agent({ connect: network.connect ?? (lookup === undefined ? connect : { ...connect, lookup }) });
-    const hasProxy = ['http_proxy', 'https_proxy'].some((name) => process.env[name] || process.env[name.toUpperCase()]);
-    return { direct, proxied: hasProxy ? new EnvHttpProxyAgent({ connect: network.connect ?? connect }) : direct };
-  };
-  let opened: ReturnType<typeof open> | undefined;
+  const agents = new Map<string | undefined, Dispatcher>();
   return {
-    to: async ({ hostname }) => {
-      opened ??= open();
-      return isLoopback(hostname) ? (await opened).direct : (await opened).proxied;
+    to: async ({ hostname, protocol }) => {
+      const { Agent, EnvHttpProxyAgent } = await undici();
+      const proxy = isLoopback(hostname) ? undefined : proxyFor(protocol)?.url.href;
+      const open = () =>
+        proxy === undefined
+          ? new Agent({ connect: network.connect ?? (lookup === undefined ? connect : { ...connect, lookup }) })
+          : new EnvHttpProxyAgent({ httpProxy: proxy, httpsProxy: proxy, connect: network.connect ?? connect });
+      if (!agents.has(proxy)) agents.set(proxy, open());
+      return agents.get(proxy)!;
     },
     close: async () => {
-      for (const way of new Set(Object.values((await opened) ?? {}))) await way.destroy();
+      for (const agent of agents.values()) await agent.destroy();
     },
   };
 }
@@ -59,18 +60,17 @@ export interface Following {
 /**
  * Sends a request and follows redirects.
  * @returns the answer, and the address that gave it
- * @throws BadRedirect; what `check` and `fetch` throw
+ * @throws BadRedirect; ProxyError; what `check` and `fetch` throw
  */
 export async function follow(
   address: string,
   init: RequestInit,
   { ways, mostRedirects, check, onRedirect }: Following,
 ): Promise<{ readonly response: Response; readonly url: string }> {
-  const { fetch } = await undici();
   let url = new URL(address);
   for (let hops = 0; ; hops++) {
     await check(url);
-    const response = await fetch(url.href, { ...init, redirect: 'manual', dispatcher: await ways.to(url) });
+    const response = await sendOnce(url, init, ways);
     const location = response.headers.get('location');
     if (!redirects.has(response.status) || location === null) return { response, url: url.href };
     await response.body?.cancel();
@@ -82,6 +82,16 @@ export async function follow(
       throw new BadRedirect('redirects a POST request');
     }
     url = new URL(location, url.href);
+  }
+}
+
+async function sendOnce(url: URL, init: RequestInit, ways: Ways): Promise<Response> {
+  const { fetch } = await undici();
+  const dispatcher = await ways.to(url);
+  try {
+    return await fetch(url.href, { ...init, redirect: 'manual', dispatcher });
+  } catch (error) {
+    throw isLoopback(url.hostname) ? error : (proxyFailure(rootCause(error), url) ?? error);
   }
 }
 

@@ -1,11 +1,13 @@
 import { usualBreaker, usualRetry } from '../http/host-policy.ts';
 import type { SourceRegistration } from '../registration.ts';
 import { OpenAlexSource } from './openalex-source.ts';
+import { worksByIds } from './requests.ts';
 
 export const openAlex: SourceRegistration = {
   name: 'openalex',
   title: 'OpenAlex',
   baseUrl: 'https://api.openalex.org',
+  probe: worksByIds(['W2741809807']),
   host: ({ key }) => ({
     concurrency: 4,
     kinds: { request: { perSecond: key === null ? 8 : 20, slowerPerSecond: 8 } },

@@ -1,11 +1,13 @@
 import { usualRetry } from '../http/host-policy.ts';
 import type { SourceRegistration } from '../registration.ts';
+import { summariesByIds } from './requests.ts';
 import { attribution, SemanticScholarSource } from './semantic-scholar-source.ts';
 
 export const semanticScholar: SourceRegistration = {
   name: 's2',
   title: 'Semantic Scholar',
   baseUrl: 'https://api.semanticscholar.org/graph/v1',
+  probe: summariesByIds(['ARXIV:1706.03762']),
   host: ({ key }) => ({
     concurrency: 1,
     kinds: { request: { perSecond: key === null ? 1 / 3 : 1 / 1.1, slowerPerSecond: 1 / 3 } },

@@ -49,6 +49,19 @@ describe("a day's budget", () => {
     expect(second.remaining('openalex', noon + 13 * hour)).toBe(1000);
   });
 
+  it('is kept for each key apart, without the key in the file', async () => {
+    const file = join(folder, 'keys.json');
+    const open = (key) => new Budgets({ openalex: 1000 }, file, key && { openalex: { key, limit: 10_000 } });
+    for (const key of [undefined, 'first-key']) {
+      const opened = open(key);
+      opened.spend('openalex', 1000, noon);
+      opened.save();
+    }
+    const left = [undefined, 'first-key', 'second-key'].map((key) => open(key).remaining('openalex', noon));
+    expect(left).toEqual([0, 9000, 10_000]);
+    expect(await readFile(file, 'utf8')).not.toContain('first-key');
+  });
+
   it.each(['', '{', 'null', '{"openalex": {"limit": "many"}}', '{"openalex": null}', '[1]'])(
     'a damaged file counts as none: %s',
     async (text) => {

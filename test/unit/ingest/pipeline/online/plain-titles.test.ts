@@ -62,7 +62,7 @@ describe('a list of 223 titles without links', () => {
     expect(count(entries, 'matched')).toBeGreaterThanOrEqual(219);
     for (const { evidence } of entries.filter(({ text }) => unknown.includes(text)))
       expect(new Set(evidence.tries?.flatMap(({ source }) => source ?? []))).toEqual(
-        new Set(['crossref', 'openalex', 's2', 'dblp']),
+        new Set(['crossref', 'openalex', 's2']),
       );
   }, 120_000);
 

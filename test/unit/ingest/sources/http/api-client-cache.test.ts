@@ -105,7 +105,7 @@ describe('the cache', () => {
   it('answers of half a year ago go when others are written beside them', async () => {
     const path = await folder();
     const cache = diskCache(path);
-    const answer = { status: 200, fetchedAt: Date.now(), contentType: 'text/plain', body: 'x' };
+    const answer = { status: 200, fetchedAt: Date.now(), body: 'x' };
     await diskCache(path).write('test', 'aa-old', answer);
     await diskCache(path).write('test', 'aa-recent', answer);
     const daysAgo = (days: number) => new Date(Date.now() - days * 24 * 3600 * 1000);

@@ -99,16 +99,6 @@ describe('asking again', () => {
     expect(clock.now() - start).toBeGreaterThanOrEqual(500);
   });
 
-  it('a scroll is never repeated, cached or shared, since the same address gives the next page', async () => {
-    const server = await serverWith(reply(200, { page: 1 }), reply(200, { page: 2 }), reply(500), reply(200));
-    const { client } = clientOf(server);
-    const scroll = { ...one, once: true };
-    const pages = await Promise.all([client.ask(scroll), client.ask(scroll)]);
-    expect(pages.map(({ content }) => content)).toEqual([{ page: 1 }, { page: 2 }]);
-    await failureOf(client.ask(scroll));
-    expect(server.seen).toHaveLength(3);
-  });
-
   it('a drip that would never end is cut at the deadline', async () => {
     const server = await serverWith((_, response) => {
       response.writeHead(200);
