@@ -83,14 +83,14 @@ export default {
       '^ingest/read/',
       own,
       'Text becomes entries without asking anybody.',
-      '^ingest/(read/|titles\\.ts|title-decorations\\.ts)|^graph/model/',
+      '^ingest/(read/|titles\\.ts|title-decorations\\.ts)|^graph/(model|names)/',
     ),
     border(
       'works-know-the-evidence-only',
       '^ingest/works/',
       own,
       'What is one work follows from the evidence alone.',
-      '^ingest/(works/|evidence\\.ts|titles\\.ts|title-decorations\\.ts)|^graph/model/',
+      '^ingest/(works/|evidence\\.ts|titles\\.ts|title-decorations\\.ts)|^graph/(model|names)/',
     ),
     border(
       'sources-know-no-pipeline',

@@ -1,8 +1,7 @@
 /** Papers as one text in a chosen format: the same papers give the same bytes, in whatever order they were asked for. */
 import type { StoredPaper } from '../index.ts';
-import { parseNames } from '../names/name-parts.ts';
+import { baseKey, isUsableKey, TakenKeys } from '../names/citation-keys.ts';
 import { type BibtexDialect, toBibtex } from './bibtex.ts';
-import { citationKeys } from './citation-keys.ts';
 import { type CslItem, toCsl } from './csl.ts';
 import { toCitationsCsv, toCsv } from './csv.ts';
 import { toDot } from './dot.ts';
@@ -10,7 +9,6 @@ import type { ExportFormat } from './export-formats.ts';
 import type { Exported } from './exported.ts';
 import { toGexf, toGraphml } from './graph-xml.ts';
 import { toJabrefGroups } from './jabref-groups.ts';
-import { plainLine } from './latex.ts';
 import { toMarkdown } from './markdown.ts';
 import { toRis } from './ris.ts';
 
@@ -33,7 +31,7 @@ export const graphFormats: ReadonlySet<ExportFormat> = new Set(['citations-csv',
 /**
  * The papers, each once, by id, as a text that ends with a line break; empty for no papers in BibTeX and RIS.
  * @param more.citations those among the papers, for `graphFormats`
- * @param more.keys citation keys that papers have already; others are made
+ * @param more.keys citation keys to use in place of the stored ones
  * @param more.collections of a paper, each with those around it; BibTeX has them as groups
  */
 export function exportPapers(
@@ -48,28 +46,26 @@ export function exportPapers(
 ): string {
   const byId = new Map(papers.map((paper) => [paper.id, paper]));
   const sorted = [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
-  const kept = usableKeys(given);
-  const made = citationKeys(
-    sorted
-      .filter(({ id }) => !kept.has(id))
-      .map((paper) => ({
-        id: paper.id,
-        title: paper.title,
-        year: paper.year,
-        firstAuthor: parseNames(paper.authors.map(({ name }) => ({ name: plainLine(name) })))[0],
-      })),
-    new Set(kept.values()),
-  );
-  return writers[format]({ title, papers: sorted, keys: new Map([...made, ...kept]), citations, collections });
+  return writers[format]({ title, papers: sorted, keys: keysOf(sorted, given), citations, collections });
 }
 
-/** Without those that two papers have, or that LaTeX cannot cite. */
-function usableKeys(keys: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  const counts = new Map<string, number>();
-  for (const key of keys.values()) counts.set(key.toLowerCase(), (counts.get(key.toLowerCase()) ?? 0) + 1);
-  return new Map(
-    [...keys].filter(([, key]) => counts.get(key.toLowerCase()) === 1 && /^[^\s,{}()"'#%\\~=]+$/.test(key)),
-  );
+/** The given keys, else the stored ones, as far as they are usable and unique. Other papers get a key for this export. */
+function keysOf(papers: readonly StoredPaper[], given: ReadonlyMap<string, string>): Map<string, string> {
+  const taken = new TakenKeys();
+  const keys = new Map<string, string>();
+  const offer = (id: string, key = '') => {
+    if (!keys.has(id) && isUsableKey(key) && taken.take(key)) keys.set(id, key);
+  };
+  for (const { id } of papers) offer(id, given.get(id));
+  for (const { id, citationKey } of papers) offer(id, citationKey);
+  for (const paper of papers) if (!keys.has(paper.id)) keys.set(paper.id, taken.takeNext(provisionalKey(paper)));
+  return keys;
+}
+
+/** A paper that is known by its id alone has no stored key yet. Its id gives it the same key in every export. */
+function provisionalKey(paper: StoredPaper): string {
+  if (paper.status === 'full' || paper.authors.length > 0) return baseKey(paper);
+  return paper.id.replace(/[^\w.:/-]+/g, '-');
 }
 
 function itemsOf({ papers, keys }: Exported): CslItem[] {

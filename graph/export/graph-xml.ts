@@ -19,11 +19,11 @@ export function toGraphml(exported: Exported): string {
     ...fields.edge.map((name) => graphmlKey('edge', name)),
     '  <graph edgedefault="directed">',
     ...nodes.map(
-      ({ key, label, values }) => `    <node id="${key}">${graphmlData('node', { label, ...values })}</node>`,
+      ({ key, label, values }) => `    <node id="${xml(key)}">${graphmlData('node', { label, ...values })}</node>`,
     ),
     ...edges.map(
       ({ source, target, values }) =>
-        `    <edge source="${source}" target="${target}">${graphmlData('edge', values)}</edge>`,
+        `    <edge source="${xml(source)}" target="${xml(target)}">${graphmlData('edge', values)}</edge>`,
     ),
     '  </graph>',
     '</graphml>',
@@ -52,13 +52,13 @@ export function toGexf(exported: Exported): string {
     ...gexfAttributes('edge'),
     '    <nodes>',
     ...nodes.map(
-      ({ key, label, values }) => `      <node id="${key}" label="${xml(label)}">${gexfValues(values)}</node>`,
+      ({ key, label, values }) => `      <node id="${xml(key)}" label="${xml(label)}">${gexfValues(values)}</node>`,
     ),
     '    </nodes>',
     '    <edges>',
     ...edges.map(
       ({ source, target, values }, at) =>
-        `      <edge id="${at}" source="${source}" target="${target}">${gexfValues(values)}</edge>`,
+        `      <edge id="${at}" source="${xml(source)}" target="${xml(target)}">${gexfValues(values)}</edge>`,
     ),
     '    </edges>',
     '  </graph>',

@@ -45,6 +45,10 @@ export type ReferencesStatus = 'known' | 'partial' | 'none-reported' | 'unknown'
 export interface Author {
   /** As printed, given name first where the source tells. */
   readonly name: string;
+  /** The family name within `name`, with its particles, where the source states one that `name` alone does not show. */
+  readonly family?: string;
+  /** The source says that it is no person, and `name` alone does not show it. */
+  readonly isOrganization?: true;
   readonly orcid?: string;
   /** Edited the work, which names no author. */
   readonly isEditor?: true;
@@ -93,6 +97,8 @@ export interface ReaderNotes {
 /** A paper as the stores keep it: one row a work. Everything here is derived from its records and reference strings. */
 export interface StoredPaper {
   readonly id: string;
+  /** Assigned once by the library; absent while neither title nor author is known. */
+  readonly citationKey?: string;
   readonly title: string;
   /** Names under which people ask for it ("Raft", "Paxos"), best first. */
   readonly shortNames: readonly string[];
@@ -131,6 +137,8 @@ export interface PaperRecord {
   readonly source: string;
   /** The work it belongs to at present. */
   readonly paper: string;
+  /** The user's own key for it: from a BibTeX file, or pinned in Zotero. */
+  readonly citationKey?: string;
   readonly title: string;
   readonly authors: readonly Author[];
   readonly year: number | null;

@@ -2,6 +2,7 @@
  * Printed author names as CSL names. Sources print "Robbert van Renesse", "Renesse, Robbert van", "M. L. King Jr." or
  * "The PostgreSQL Global Development Group"; reference managers need the parts apart.
  */
+import type { Author } from '../model/paper.ts';
 
 /** A person in parts, or a body of people under one literal name. */
 export interface CslName {
@@ -15,6 +16,7 @@ export interface CslName {
 /** Behind the last name: more people, who are not named. pandoc writes and reads the same. */
 export const others: CslName = { literal: 'others' };
 
+const initialsLast = /^([^,.]{1,60}\p{Ll}) ((?:\p{Lu}\.?[ -]?){1,3})$/u;
 const suffixPattern = /^(?:jr|sr|ii|iii|iv)\.?$/i;
 const particles = new Set(
   "van von de der den del della di da do dos das du la le les ten ter te zu zur zum af av 't op".split(' '),
@@ -26,7 +28,61 @@ const familyPrefixes = new Set(
 const bodyPattern =
   /\b(?:group|team|inc|incorporated|limited|corp|corporation|ltd|llc|consortium|foundation|committee|university|institute|laborator(?:y|ies)|labs?|project|association|society|council|organi[sz]ation|agency|department|center|centre|contributors|community|developers|working|company|college|alliance|board|bureau|ministry|forum|network)\b/i;
 
-/** The CSL name for one printed name; null for what is no name ("et al.", "others", nothing). */
+/** An author from the parts that a source states. They are stored only where the printed name alone would be read otherwise. */
+export function toAuthor({ given, family, suffix, literal, 'non-dropping-particle': particle }: CslName): Author {
+  const surname = withParticle(particle, family);
+  const name = joined(given ?? '', surname, suffix ?? '') || (literal ?? '');
+  const guess = guessName(name);
+  if (surname === '') return guess?.literal === name ? { name } : { name, isOrganization: true };
+  const isPlain = withParticle(guess?.['non-dropping-particle'], guess?.family) === surname && guess?.given === given;
+  return isPlain ? { name } : { name, family: surname };
+}
+
+/** The parts of each name: as the source stated them, else guessed. Leaves out what is no name, such as "et al.". */
+export function toCslNames(authors: readonly Author[]): CslName[] {
+  return authors.flatMap(({ name, family, isOrganization }) => {
+    if (isOrganization === true) return { literal: name };
+    const at = family === undefined ? -1 : name.lastIndexOf(family);
+    if (family === undefined || at < 0) return guessName(name) ?? [];
+    const parts = splitParticle(family.split(' '));
+    return person(
+      parts.family,
+      name.slice(0, at).trim(),
+      parts.particle,
+      name.slice(at + family.length).trim() || undefined,
+    );
+  });
+}
+
+/** "van Renesse", "d'Alembert". */
+export function withParticle(particle = '', family = ''): string {
+  return /['’-]$/.test(particle) ? particle + family : joined(particle, family);
+}
+
+/** "J. Gray et al." as "J. Gray"; empty for "et al." alone. */
+export function withoutOthers(name: string): string {
+  return name.replace(/(?:^|[\s,]{1,3})(?:(?:and )?et\.? ?al|and others|^others)\.?,?$/i, '');
+}
+
+/** Whether more people follow than the list names. */
+export function hasUnnamed(authors: readonly Author[]): boolean {
+  const { name = '', andOthers = false } = authors.at(-1) ?? {};
+  return andOthers || isUnnamed(name) || withoutOthers(name) !== name;
+}
+
+/** Like `parseName`, and reads the forms of databases too: "Berg A.B.", "Okoro BA", "J. Gray et al.", "Wei Wang 0001". */
+export function guessName(printed: string): CslName | null {
+  const name = withoutOthers(printed.trim()).replace(/ 0\d{3}$/, '');
+  if (!name.includes(',') && / (?:and|of|for) |\bcollaborat(?:ion|ors)\b/i.test(name)) return { literal: name };
+  const [, family, initials] = initialsLast.exec(name) ?? [];
+  if (family === undefined || isBody(family) || /^(?:II|III|IV)$/.test(initials!)) return parseName(name);
+  return parseName(`${family}, ${initials!.replace(/(\p{Lu})\.? ?/gu, '$1. ').replaceAll(' -', '-')}`);
+}
+
+/**
+ * The CSL name for one printed name; null for what is no name ("et al.", "others", nothing). The citation keys of migrated
+ * libraries follow from these rules: add new ones to `guessName`.
+ */
 export function parseName(printed: string): CslName | null {
   const name = printed
     .replace(/\s+/g, ' ')
@@ -104,7 +160,7 @@ function joined(...parts: readonly string[]): string {
 function person(family: string, given: string, particle: string, suffix: string | undefined): CslName {
   return {
     family,
-    given,
+    ...(given === '' ? {} : { given }),
     ...(particle === '' ? {} : { 'non-dropping-particle': particle }),
     ...(suffix === undefined ? {} : { suffix }),
   };

@@ -8,8 +8,8 @@ import type { Connection } from './connection.ts';
 
 export interface SchemaPart {
   readonly name: string;
-  /** Step i leads from version i to i + 1. */
-  readonly steps: readonly string[];
+  /** Step i leads from version i to i + 1: SQL, or a function that fills what the step before it made. */
+  readonly steps: readonly (string | ((connection: Connection) => void))[];
 }
 
 /** `STEM`, in the file's header: tells a Stemma file from other SQLite files. */
@@ -31,7 +31,10 @@ export function migrate(connection: Connection, part: SchemaPart): void {
       `CREATE TABLE IF NOT EXISTS schema_parts (name TEXT PRIMARY KEY, version INTEGER NOT NULL) WITHOUT ROWID;
        PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${layout}`,
     );
-    for (const step of part.steps.slice(version)) connection.exec(step);
+    for (const step of part.steps.slice(version)) {
+      if (typeof step === 'string') connection.exec(step);
+      else step(connection);
+    }
     connection.run('INSERT OR REPLACE INTO schema_parts VALUES (?, ?)', [part.name, part.steps.length]);
   });
 }

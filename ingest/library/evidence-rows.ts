@@ -3,16 +3,20 @@
  * changed is noted for the graph in the same transaction.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { groupBy } from '../../graph/model/group-by.ts';
 import type { Connection } from '../../graph/sqlite/connection.ts';
 import { chunks, idList } from '../../graph/sqlite/documents.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { Decided } from '../works/clusters.ts';
 import { type Form, FormReader } from '../works/forms.ts';
 import { type MergedChange, mergeChange } from '../works/merge-changes.ts';
+import { carryKeys, keyImported } from './carry-keys.ts';
 import type { ChangeNotes } from './change-notes.ts';
 import { hashedKeysOf } from './form-keys.ts';
 import { type FormRow, FormRows, type PlacedForm } from './form-rows.ts';
 import type { ImportRows } from './import-rows.ts';
+import { KeyRows } from './key-rows.ts';
+import type { PaperEvidence } from './paper-evidence.ts';
 import { type EvidenceChanges, RecordRows } from './record-rows.ts';
 import { type ReplacedWorks, WorkRows } from './work-rows.ts';
 
@@ -43,12 +47,16 @@ export class EvidenceRows {
   readonly #notes: ChangeNotes;
   readonly #imports: ImportRows;
   readonly #records: RecordRows;
+  readonly #papers: PaperEvidence;
+  readonly #keys: KeyRows;
 
-  constructor(connection: Connection, notes: ChangeNotes, imports: ImportRows) {
+  constructor(connection: Connection, notes: ChangeNotes, imports: ImportRows, papers: PaperEvidence) {
     this.#connection = connection;
     this.#notes = notes;
     this.#imports = imports;
     this.#records = new RecordRows(connection);
+    this.#papers = papers;
+    this.#keys = new KeyRows(connection);
   }
 
   write({ records, references, whole = [], removed = [], decided, decidedIds = [] }: EvidenceWrite): EvidenceWritten {
@@ -143,7 +151,7 @@ export class EvidenceRows {
     this.#records.writeStrings(part, (reference) => formRows.get(reader.ofReference(reference).key) ?? null);
     // A work that lost a record cites less.
     const robbed = part.removed.records.flatMap(({ key }) => before.works.get(former.get(key)?.work ?? 0) ?? []);
-    this.#note(replaced, {
+    this.#note(replaced, this.#carryKeys(before, change), {
       elsewhere,
       citing: [...citing, ...robbed].filter((id) => replaced.rows.has(id)),
       references: [...part.added.references, ...part.removed.references],
@@ -154,6 +162,14 @@ export class EvidenceRows {
       ...placed.filter(({ isSame, id }) => !isSame || isTouched(id)).map(({ row }) => row.form),
     ];
     return { touched: new Set(touched.flatMap(hashedKeysOf)), gone: [...replaced.gone.keys()] };
+  }
+
+  #carryKeys({ forms, works }: Before, { merged }: MergedChange): string[] {
+    const former = groupBy(
+      [...forms.values()].map(({ form }) => form),
+      ({ key }) => works.get(forms.get(key)!.work)!,
+    );
+    return carryKeys(this.#keys, former, merged, (ids) => this.#papers.find(ids));
   }
 
   /** Where each form belongs after a merge, and whose citations change by that. */
@@ -195,7 +211,11 @@ export class EvidenceRows {
     };
   }
 
-  #note(replaced: ReplacedWorks, { elsewhere, citing, references }: ChangedCitations): void {
+  #note(
+    replaced: ReplacedWorks,
+    rekeyed: readonly string[],
+    { elsewhere, citing, references }: ChangedCitations,
+  ): void {
     const others = this.#connection.all<[string]>(
       `SELECT w.id FROM json_each(?) AS asked CROSS JOIN reference_strings AS s ON s.form = asked.value
          CROSS JOIN forms AS f ON f.record = s.record CROSS JOIN works AS w ON w.n = f.work
@@ -205,11 +225,13 @@ export class EvidenceRows {
     );
     const moves = [...replaced.gone].flatMap(([from, to]) => (to === null ? [] : [{ from, to }]));
     const imported = this.#imports.affected(replaced);
+    keyImported(this.#keys, this.#papers.find(imported.papers).values());
     this.#notes.note({
       moves: [...moves, ...imported.moves],
       papers: [
         ...replaced.changed,
         ...replaced.gone.keys(),
+        ...rekeyed,
         ...citing,
         ...others.map(([id]) => id),
         ...imported.papers,

@@ -9,6 +9,7 @@ import { openWriter } from '../../graph/sqlite/open-file.ts';
 import { ChangeNotes } from './change-notes.ts';
 import { EvidenceRows } from './evidence-rows.ts';
 import { ImportRows } from './import-rows.ts';
+import { KeyRows } from './key-rows.ts';
 import { ListRows } from './list-rows.ts';
 import { PaperEvidence } from './paper-evidence.ts';
 import { tableNames } from './schema.ts';
@@ -37,6 +38,7 @@ export class Library {
   readonly evidence: EvidenceRows;
   readonly papers: PaperEvidence;
   readonly imports: ImportRows;
+  readonly keys: KeyRows;
   readonly notes: ChangeNotes;
   readonly search: WorkSearch;
   readonly graph: WorkGraph;
@@ -50,10 +52,11 @@ export class Library {
     this.works = new WorkRows(connection);
     this.notes = new ChangeNotes(connection);
     this.imports = new ImportRows(connection);
-    this.evidence = new EvidenceRows(connection, this.notes, this.imports);
+    this.keys = new KeyRows(connection);
     this.graph = new WorkGraph(connection);
     this.search = new WorkSearch(connection, this.works);
     this.papers = new PaperEvidence(connection, this.works, this.imports);
+    this.evidence = new EvidenceRows(connection, this.notes, this.imports, this.papers);
   }
 
   /**

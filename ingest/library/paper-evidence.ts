@@ -7,6 +7,7 @@ import type { SourceRecord, SourceReference } from '../evidence.ts';
 import { combineInfluence } from '../works/influence.ts';
 import { confidenceOf } from '../works/merge-forms.ts';
 import type { ImportRows } from './import-rows.ts';
+import { KeyRows } from './key-rows.ts';
 import type { WorkRows } from './work-rows.ts';
 
 /** All that a graph keeps of some papers. */
@@ -97,10 +98,13 @@ export class PaperEvidence {
     return { ...described, ...this.connected(described.papers.map(({ id }) => id)) };
   }
 
-  /** The papers themselves. */
+  /** The papers themselves, with their citation keys. */
   described(ids: readonly string[]): Pick<FollowedPapers, 'papers' | 'gone'> {
     const found = this.find(ids);
-    const papers = [...new Map([...found.values()].map((paper) => [paper.id, paper])).values()];
+    const byId = new Map([...found.values()].map((paper) => [paper.id, paper]));
+    for (const [id, citationKey] of new KeyRows(this.#connection).of([...byId.keys()]))
+      byId.set(id, { ...byId.get(id)!, citationKey });
+    const papers = [...byId.values()];
     return { papers, gone: ids.filter((id) => found.get(id)?.id !== id) };
   }
 

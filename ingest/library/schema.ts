@@ -3,6 +3,7 @@
  * be made of them at any time.
  */
 import type { SchemaPart } from '../../graph/sqlite/migrations.ts';
+import { keepKeysOfLibrary } from './released-keys.ts';
 
 const tables = `
 CREATE TABLE library_state (
@@ -79,8 +80,24 @@ CREATE TABLE imported_citations (cited INTEGER NOT NULL, citing INTEGER NOT NULL
 INSERT INTO imported_citations SELECT c.value, i.n FROM imported_papers AS i CROSS JOIN json_each(i.cites) AS c ORDER BY 1, 2;
 `;
 
-export const libraryPart: SchemaPart = { name: 'library', steps: [tables, importedCitations] };
+const citationKeys = `
+CREATE TABLE citation_keys (
+  n INTEGER PRIMARY KEY, -- older keys have smaller numbers
+  key TEXT NOT NULL COLLATE NOCASE UNIQUE,
+  paper TEXT NOT NULL,
+  first_paper TEXT, -- the id for which it was made, once it has moved to another
+  rank INTEGER NOT NULL DEFAULT 0
+);
+CREATE INDEX citation_keys_by_paper ON citation_keys (paper);
+CREATE INDEX citation_keys_by_first_paper ON citation_keys (first_paper) WHERE first_paper IS NOT NULL;
+`;
+
+export const libraryPart: SchemaPart = {
+  name: 'library',
+  steps: [tables, importedCitations, citationKeys, keepKeysOfLibrary],
+};
 
 export const tableNames: readonly string[] = libraryPart.steps
+  .filter((step) => typeof step === 'string')
   .flatMap((step) => [...step.matchAll(/^CREATE TABLE (\w+)/gm)])
   .map(([, name]) => name!);

@@ -1,11 +1,11 @@
-/** Everything that a library and its graph hold, but for times and counters. */
+/** Everything that a library and its graph hold, but for times, counters and citation keys, which depend on the order of arrival. */
 import type { Stores } from '../../ingest/library/stores.ts';
 import { collect } from './store-fixtures.ts';
 
 export async function contentsOf({ library, graph }: Stores) {
   const papers = await collect(graph.allPapers());
   return {
-    papers,
+    papers: papers.map(({ citationKey: _, ...paper }) => paper),
     citations: await collect(graph.allCitations()),
     aliases: await Promise.all(papers.map(async ({ id }) => [id, await graph.aliasesOf(id)])),
     records: papers.flatMap(({ id }) => library.papers.recordsOf(id)),

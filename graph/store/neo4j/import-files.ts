@@ -8,7 +8,8 @@ import { type Authorship, authorshipsOf, authorsOf } from '../../names/authors.t
 import { venueName } from '../../names/venue-names.ts';
 import type { GraphStore, ListContents } from '../graph-store.ts';
 import { CsvTable, csvOptions } from './csv-table.ts';
-import { citationProperties, type Properties, paperProperties } from './properties.ts';
+import { paperColumns, paperProperties } from './paper-properties.ts';
+import { citationProperties, type Properties } from './properties.ts';
 import { importedState } from './schema.ts';
 import { authorProperties } from './write-authors.ts';
 import { parentOf, sectionsOf } from './write-lists.ts';
@@ -19,27 +20,7 @@ const whole = (...names: string[]) => names.map((name) => `${name}:long`);
 const lists = (...names: string[]) => names.map((name) => `${name}:string[]`);
 
 const nodes = {
-  Paper: [
-    'id:ID(Paper)',
-    ...text(
-      'name',
-      'title',
-      'publishedOn',
-      'venue',
-      'type',
-      'abstract',
-      'url',
-      'status',
-      'referencesStatus',
-      'searchText',
-    ),
-    ...text('doi', 'arxiv', 'openalex', 's2', 'dblp', 'acm', 'pmid', 'pmcid', 'corpusid', 'openreview', 'acl'),
-    ...text('volume', 'issue', 'pageRange', 'publisher', 'place', 'series', 'edition', 'isbn', 'genre'),
-    ...text('adds', 'addsSource'),
-    ...whole('year', 'reportedReferenceCount', 'reportedCitationCount', 'level', 'pages', 'words'),
-    ...lists('shortNames', 'authors', 'orcids', 'authorRoles', 'editors', 'further', 'topics', 'read'),
-    'retracted:boolean',
-  ],
+  Paper: ['id:ID(Paper)', ...paperColumns],
   Author: [':ID(Author)', ...text('name', 'key'), ...lists('names')],
   Venue: ['name:ID(Venue)'],
   Identifier: ['id:ID(Identifier)'],

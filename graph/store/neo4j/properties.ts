@@ -1,7 +1,6 @@
 /**
- * Rows of the model as properties of nodes and relationships, and back without loss. Neo4j keeps no maps and no nulls inside
- * lists, so a paper's authors are two lists side by side; whole numbers are marked as such, since the driver sends a plain
- * number as a float.
+ * Rows of the model as properties of nodes and relationships, and back without loss. Whole numbers are marked as such, since
+ * the driver sends a plain number as a float.
  *
  * People edit the graph by hand: a property that is missing, or of another type than ours, reads as empty.
  */
@@ -14,125 +13,8 @@ import {
   mentionPlaces,
   quoteSources,
 } from '../../model/citation.ts';
-import { fold } from '../../model/folding.ts';
-import { aliasSchemes, idSchemes } from '../../model/identifiers.ts';
-import { type Author, type PrintDetails, paperTypes, type ReaderNotes, type StoredPaper } from '../../model/paper.ts';
-import { shorten } from '../../model/shorten.ts';
 
 export type Properties = Readonly<Record<string, unknown>>;
-
-const schemes = [...idSchemes, ...aliasSchemes];
-const referencesStatuses = ['known', 'partial', 'none-reported', 'unknown'] as const;
-/** As which a paper without the property reads. */
-const unknown = { type: 'document', status: 'full', referencesStatus: 'unknown' } as const;
-
-/** What is empty or unknown is left out: it reads the same, and people see what there is. */
-export function paperProperties(paper: StoredPaper): Properties {
-  const { authors, print = {}, notes = {}, identifiers, ...rest } = paper;
-  const names = authors.map(({ name }) => name);
-  const text = [paper.title, ...paper.shortNames, ...names, paper.venue ?? '', paper.year ?? ''].join(' ');
-  const properties = {
-    ...rest,
-    ...identifiers,
-    ...notes,
-    name: paper.shortNames[0] ?? shorten(paper.title, 60),
-    year: whole(paper.year),
-    reportedReferenceCount: whole(paper.reportedReferenceCount),
-    reportedCitationCount: whole(paper.reportedCitationCount ?? null),
-    authors: names,
-    orcids: authors.some(({ orcid }) => orcid !== undefined) ? authors.map(({ orcid }) => orcid ?? '') : null,
-    authorRoles: authors.some(isMarked) ? authors.map(roleOf) : null,
-    volume: print.volume,
-    issue: print.issue,
-    pageRange: print.pages,
-    publisher: print.publisher,
-    place: print.place,
-    series: print.series,
-    edition: print.edition,
-    editors: print.editors,
-    isbn: print.isbn,
-    genre: print.genre,
-    further: Object.entries(print.more ?? {}).map((field) => field.join(': ')),
-    level: whole(notes.level ?? null),
-    pages: whole(notes.pages ?? null),
-    words: whole(notes.words ?? null),
-    searchText: fold(text),
-  };
-  return Object.fromEntries(
-    Object.entries(properties).filter(([name, value]) => {
-      if (name === 'authors' || name === 'shortNames' || name === 'further')
-        return (value as readonly string[]).length > 0;
-      return value !== null && value !== undefined && value !== unknown[name as keyof typeof unknown];
-    }),
-  );
-}
-
-export function decodePaper(node: Properties): StoredPaper {
-  const [orcids, roles] = [texts(node.orcids), texts(node.authorRoles)];
-  const print = known([
-    ['volume', text(node.volume)],
-    ['issue', text(node.issue)],
-    ['pages', text(node.pageRange)], // `pages` says how long the paper is
-    ['publisher', text(node.publisher)],
-    ['place', text(node.place)],
-    ['series', text(node.series)],
-    ['edition', text(node.edition)],
-    ['editors', Array.isArray(node.editors) ? texts(node.editors) : null],
-    ['isbn', text(node.isbn)],
-    ['genre', text(node.genre)],
-    ['more', known(texts(node.further).flatMap(fieldOf)) ?? null],
-  ]) as PrintDetails | undefined;
-  const level = number(node.level);
-  const notes = known([
-    ['adds', text(node.adds)],
-    ['addsSource', text(node.addsSource)],
-    ['topics', Array.isArray(node.topics) ? texts(node.topics) : null],
-    ['level', level === 1 || level === 2 || level === 3 ? level : null],
-    ['pages', number(node.pages)],
-    ['words', number(node.words)],
-    ['read', Array.isArray(node.read) ? texts(node.read) : null],
-  ]) as ReaderNotes | undefined;
-  return {
-    id: text(node.id) ?? '',
-    title: text(node.title) ?? '',
-    shortNames: texts(node.shortNames),
-    year: number(node.year),
-    publishedOn: text(node.publishedOn),
-    authors: texts(node.authors).map((name, place) => ({
-      name,
-      ...(orcids[place] ? { orcid: orcids[place] } : {}),
-      ...(roles[place]?.includes('editor') ? { isEditor: true } : {}),
-      ...(roles[place]?.includes('and others') ? { andOthers: true } : {}),
-    })),
-    venue: text(node.venue),
-    type: oneOf(paperTypes, node.type) ?? unknown.type,
-    abstract: text(node.abstract),
-    identifiers: known(schemes.map((scheme) => [scheme, text(node[scheme])])) ?? {},
-    url: text(node.url),
-    status: node.status === 'stub' ? 'stub' : unknown.status,
-    referencesStatus: oneOf(referencesStatuses, node.referencesStatus) ?? unknown.referencesStatus,
-    reportedReferenceCount: number(node.reportedReferenceCount),
-    ...known([['reportedCitationCount', number(node.reportedCitationCount)]]),
-    ...(node.retracted === true ? { retracted: true } : {}),
-    ...(print === undefined ? {} : { print }),
-    ...(notes === undefined ? {} : { notes }),
-  };
-}
-
-function isMarked({ isEditor, andOthers }: Author): boolean {
-  return isEditor === true || andOthers === true;
-}
-
-/** "editor", "and others", both or nothing. */
-function roleOf({ isEditor, andOthers }: Author): string {
-  return [isEditor === true ? 'editor' : '', andOthers === true ? 'and others' : ''].filter(Boolean).join(', ');
-}
-
-/** "keywords: consensus, clocks" as a name and its value. */
-function fieldOf(written: string): [string, string][] {
-  const [, name, value] = /^([^:]+): (.*)$/s.exec(written) ?? [];
-  return name === undefined ? [] : [[name, value!]];
-}
 
 export function citationProperties({ citing: _, cited: __, mentions, quote, ...rest }: Citation): Properties {
   const flat = known([

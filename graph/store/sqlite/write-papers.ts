@@ -1,9 +1,9 @@
 /** Writing papers and their aliases, within a transaction that the caller holds. */
 import { StemmaError } from '../../model/errors.ts';
-import { fold } from '../../model/folding.ts';
 import type { Alias, StoredPaper } from '../../model/paper.ts';
 import { type Connection, type SqlValue, storable } from '../../sqlite/connection.ts';
 import { canonicalJson, chunks, idList, parsedBody, runForAll } from '../../sqlite/documents.ts';
+import { searchText } from '../search-text.ts';
 
 /** Row numbers of papers by id; unknown ids are absent. Aliases are not followed. */
 export function paperNumbers(connection: Connection, ids: Iterable<string>): Map<string, number> {
@@ -96,10 +96,6 @@ function updatePaper(
 
 function columns(paper: StoredPaper): [number | null, string | null, number] {
   return [paper.year, paper.publishedOn, paper.status === 'stub' ? 1 : 0];
-}
-
-function searchText({ title, shortNames, authors, year, venue }: StoredPaper): string {
-  return fold([title, ...shortNames, ...authors.map(({ name }) => name), venue ?? '', year ?? ''].join(' '));
 }
 
 /** Deletes papers that have no citations left, with the aliases that lead to them. */

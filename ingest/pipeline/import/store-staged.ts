@@ -1,5 +1,7 @@
 /** Moves a staged graph into the library in short transactions, so that others can write in between. */
 import { setImmediate } from 'node:timers/promises';
+import type { StoredPaper } from '../../../graph/model/paper.ts';
+import { keyImported } from '../../library/carry-keys.ts';
 import type { Library } from '../../library/library.ts';
 import type { StagedGraph, StagedLinks, StagedPaper } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
@@ -59,8 +61,8 @@ class ImportRun {
   }
 
   /** @returns the ids of papers that changed */
-  writePapers({ imports }: Library, papers: readonly StagedPaper[]): string[] {
-    const changed: string[] = [];
+  writePapers({ imports, works, keys }: Library, papers: readonly StagedPaper[]): string[] {
+    const changed: StoredPaper[] = [];
     for (const { number, first, paper, cites } of papers) {
       if (first < number) {
         this.#rows[number] = this.#rows[first]!;
@@ -70,11 +72,17 @@ class ImportRun {
       const referencesStatus = cites && paper.referencesStatus === 'unknown' ? 'partial' : paper.referencesStatus;
       const { n, isChanged } = imports.write(paper.id, this.#name, { ...paper, referencesStatus });
       this.#rows[number] = n;
-      if (isChanged) changed.push(paper.id);
+      if (isChanged) changed.push(paper);
       this.counts.papers++;
       if (paper.status === 'stub') this.counts.stubs++;
     }
-    return changed;
+    const ids = changed.map(({ id }) => id);
+    const merged = works.find(ids);
+    keyImported(
+      keys,
+      changed.filter(({ id }) => !merged.has(id)),
+    );
+    return ids;
   }
 
   /** @returns the ids of papers that cite more than before */

@@ -7,11 +7,14 @@ import type { Current } from './harness.ts';
 
 const paxos: StoredPaper = storedPaper('doi:10.1145/279227.279229', {
   title: 'The Part-Time Parliament',
+  citationKey: 'lamport1998part',
   shortNames: ['Paxos'],
   year: 1998,
   publishedOn: '1998-05',
   authors: [
     { name: 'Leslie Lamport', orcid: '0000-0001-0000-0000' },
+    { name: 'Ana García Molina', family: 'García Molina' },
+    { name: 'Coast Guard Norway', isOrganization: true },
     { name: 'Ağaoğlu Özgür', andOthers: true },
   ],
   venue: 'ACM Transactions on Computer Systems',

@@ -15,7 +15,7 @@ function contentsOf(library: Library) {
   const { papers, aliases, citations } = library.papers.followed([...library.papers.allIds()]);
   const references = papers.flatMap(({ id }) => library.papers.referencesOf(id));
   return {
-    papers: sorted(papers),
+    papers: sorted(papers.map(({ citationKey: _, ...paper }) => paper)),
     aliases: sorted(aliases),
     citations: sorted(citations),
     references: sorted(references.map(({ record, order, paper, rule }) => [record, order, paper, rule])),

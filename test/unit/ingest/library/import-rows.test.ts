@@ -40,7 +40,9 @@ describe('papers of a ready-made graph', () => {
     importGraph(before);
     before.close();
     const file = new Connection(path);
-    file.exec("DROP TABLE imported_citations; UPDATE schema_parts SET version = 1 WHERE name = 'library'");
+    file.exec(
+      "DROP TABLE citation_keys; DROP TABLE imported_citations; UPDATE schema_parts SET version = 1 WHERE name = 'library'",
+    );
     file.close();
     const library = openLibrary({ path });
     expect(changedByRemoval(library)).toContain('ready:citing');
