@@ -10,7 +10,11 @@ import { type SourceName, sourceNames } from '../ingest/sources/source-names.ts'
 import type { SettingName } from './settings.ts';
 
 export interface Config {
-  /** Where library and cache lie. */
+  /** null: none was named. `inWorkspace` gives the configuration of one. */
+  readonly workspace: string | null;
+  /** Of the default workspace, whose folder also has the cache and the budgets that all share. */
+  readonly root: Pick<Config, 'home' | 'library' | 'store' | 'neo4j'>;
+  /** The folder of the workspace. */
   readonly home: string;
   /** The file `stemma.db` there, or the file that `STEMMA_STORE` names. */
   readonly library: string;
@@ -65,7 +69,7 @@ export function readConfig(env: Environment): Config {
   const host = reader.host('HOST') ?? '127.0.0.1';
   const store = reader.store('STORE');
   const isFile = store !== null && !isServerAddress(store);
-  const config: Config = {
+  const root = {
     home,
     library: isFile ? absolute(store) : join(home, 'stemma.db'),
     store: isFile ? null : store,
@@ -74,6 +78,11 @@ export function readConfig(env: Environment): Config {
       password: reader.text('NEO4J_PASSWORD'),
       database: reader.text('NEO4J_DATABASE'),
     },
+  };
+  const config: Config = {
+    ...root,
+    root,
+    workspace: reader.text('WORKSPACE'),
     host,
     port: reader.wholeNumber('PORT', 0, 65_535),
     token: reader.token('TOKEN'),
@@ -102,7 +111,7 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
-function isServerAddress(store: string): boolean {
+export function isServerAddress(store: string): boolean {
   return /^(?:neo4j|bolt)(?:\+s|\+ssc)?:\/\//i.test(store);
 }
 

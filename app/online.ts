@@ -45,7 +45,7 @@ export function openOnline(config: Config, options: OnlineOptions): Online {
   const names = options.sources?.flatMap((text) => text.toLowerCase().split(/[\s,]+/)).filter((name) => name !== '');
   const offline = options.offline === true || config.offline;
   const open = openSources(
-    { home: config.home, mailto: config.mailto, sources: config.sources, version: packageVersion() },
+    { home: config.root.home, mailto: config.mailto, sources: config.sources, version: packageVersion() },
     { offline, refresh: options.refresh === true, onWarning: warn, ...(names === undefined ? {} : { names }) },
   );
   const inputs = [

@@ -17,6 +17,7 @@ import { followIfThere, type Library, openLibrary, type Stores, viewOf } from '.
 import { type Config, loadEnvironmentFile, readConfig } from './config.ts';
 import { printable } from './printable.ts';
 import { refuseStoreFile } from './store-file.ts';
+import { chosenWorkspace, defaultWorkspace, inWorkspace, libraryOf, listWorkspaces } from './workspaces.ts';
 
 /** Command-line options; they override the environment. */
 export interface Overrides {
@@ -25,7 +26,20 @@ export interface Overrides {
   readonly port?: string;
 }
 
+/** The configuration of the workspace in use. */
 export function configure(overrides: Overrides = {}): Config {
+  const home = configureHome(overrides);
+  const namesFile = home.library !== join(home.home, 'stemma.db');
+  const config = inWorkspace(home, home.workspace ?? (namesFile ? defaultWorkspace : chosenWorkspace(home)));
+  if (config.workspace === defaultWorkspace || overrides.store === undefined) return config;
+  if (namesFile)
+    throw new StemmaError('wrong-use', `--store names a file, but the workspace ${config.workspace} has its own.`);
+  // The option is for the workspace in use; the variable stays that of the default one.
+  return { ...config, store: home.store, root: readGiven({}).root };
+}
+
+/** The configuration of the home, before a workspace is chosen. */
+export function configureHome(overrides: Overrides = {}): Config {
   loadEnvironmentFile(process.cwd());
   const config = readGiven(overrides);
   for (const name of config.unknown) warn(`${name} is not a Stemma setting; ignoring it.`);
@@ -35,7 +49,8 @@ export function configure(overrides: Overrides = {}): Config {
 /** @param named files, and whatever else a person named on the command line @throws StemmaError `wrong-use` */
 export function refuseStore(named: readonly string[], overrides: Overrides): void {
   loadEnvironmentFile(process.cwd());
-  refuseStoreFile(readGiven(overrides).library, named);
+  const config = readGiven(overrides);
+  for (const name of listWorkspaces(config)) refuseStoreFile(libraryOf(config, name), named);
 }
 
 /** Names the option in an error, not the environment variable of the same meaning. */

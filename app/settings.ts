@@ -3,6 +3,7 @@ import type { SourceName } from '../ingest/sources/source-names.ts';
 
 const described = {
   HOME: 'The data folder, with everything in its file `stemma.db`; default that of the platform',
+  WORKSPACE: 'The workspace to use; default as chosen by `stemma workspaces use`',
   STORE:
     'A Neo4j server for the graph, as `bolt://` or `neo4j://`, or a SQLite file for library and graph; default `stemma.db` in `STEMMA_HOME`',
   NEO4J_USER: 'Who logs in there; default `neo4j`',

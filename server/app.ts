@@ -15,7 +15,9 @@ import { parseQueryString } from './http/query-string.ts';
 import type { AnyRoute, ApiDescription } from './http/route.ts';
 import { checkHostAndOrigin, isForWatchers, isReadingClosed, requireToken } from './http/safety.ts';
 import { serveRoutes } from './http/serve-routes.ts';
+import { routeToWorkspace, takeWorkspacePrefix } from './http/workspace-prefix.ts';
 import { isEnded, Jobs } from './jobs/jobs.ts';
+import { OpenWorkspaces } from './open-workspaces.ts';
 import { describeApi } from './openapi.ts';
 import { builtPageFolder, serveDocumentation, servePage } from './page.ts';
 import { allRoutes } from './routes/all-routes.ts';
@@ -31,6 +33,8 @@ export interface AppDependencies {
   readonly page?: string;
   /** Runs ingests for the server; by default it takes none. */
   readonly jobs?: Jobs;
+  /** Opens the other workspaces of the home; by default none is served. */
+  readonly workspaces?: OpenWorkspaces;
   /** For one question; default two minutes. */
   readonly timeLimitMs?: number;
   /** Default all. */
@@ -44,6 +48,7 @@ export function createApp({
   log,
   page = builtPageFolder(),
   jobs = new Jobs(undefined),
+  workspaces = new OpenWorkspaces(config),
   routes = allRoutes,
   timeLimitMs,
 }: AppDependencies): Express {
@@ -56,6 +61,7 @@ export function createApp({
   app.use(withoutPrefix(config.basePath));
   app.use(headers());
   app.use(checkHostAndOrigin(config));
+  app.use(takeWorkspacePrefix);
   app.use('/api', limitRate(config));
   if (isReadingClosed(config)) app.use(guardReading(config));
   let described: ApiDescription | undefined;
@@ -63,7 +69,15 @@ export function createApp({
     described ??= describeApi(routes, config);
     return described;
   };
-  serveRoutes(app, { engine, library, config, jobs, routes, metrics, description }, timeLimitMs);
+  const shared = { workspaces, routes, metrics, description };
+  app.use(
+    routeToWorkspace(workspaces, (workspace) => {
+      const router = express.Router();
+      serveRoutes(router, { ...workspace, ...shared }, timeLimitMs);
+      return router;
+    }),
+  );
+  serveRoutes(app, { engine, library, config, jobs, ...shared }, timeLimitMs);
   servePage(app, page);
   serveDocumentation(app, join(page, '..', 'docs'));
   app.use(notFound);

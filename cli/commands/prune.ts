@@ -1,7 +1,8 @@
 /** `stemma prune`: shows the papers that no list or collection leads to, then removes them. */
-import { createInterface } from 'node:readline/promises';
+
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type PruneReport, prune } from '../../ingest/index.ts';
+import { confirmed } from '../run/confirm.ts';
 import { counted } from '../text/report.ts';
 
 export interface PruneCommandOptions extends Overrides {
@@ -24,19 +25,10 @@ export async function pruneCommand(options: PruneCommandOptions): Promise<void> 
   }
 }
 
-/** Asks only at a terminal; a script has to pass `--yes`. */
 async function agreed({ yes, json }: PruneCommandOptions): Promise<boolean> {
-  if (yes === true) return true;
-  if (json === true || !process.stdin.isTTY || !process.stderr.isTTY) {
-    process.stderr.write('Nothing was removed. To remove them: stemma prune --yes\n');
-    return false;
-  }
-  const prompt = createInterface({ input: process.stdin, output: process.stderr });
-  try {
-    return /^y(?:es)?$/i.test((await prompt.question('Remove them? [y/N] ')).trim());
-  } finally {
-    prompt.close();
-  }
+  if (yes === true || (json !== true && (await confirmed('Remove them?')))) return true;
+  process.stderr.write('Nothing was removed. To remove them: stemma prune --yes\n');
+  return false;
 }
 
 function describePlan({ papers, citations, records, kept, examples }: PruneReport): string {

@@ -1,5 +1,7 @@
 /** `stemma serve`: serves an existing graph. */
 
+import { existsSync } from 'node:fs';
+import PQueue from 'p-queue';
 import type { Config } from '../../app/config.ts';
 import { keepFollowing } from '../../app/keep-following.ts';
 import {
@@ -7,10 +9,12 @@ import {
   type Overrides,
   openConfiguredEngine,
   openForQuestions,
+  openStores,
   readBundledSystems,
 } from '../../app/session.ts';
 import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
 import type { Engine } from '../../graph/index.ts';
+import type { ServedWorkspace } from '../../server/index.ts';
 import { clusterInWorker } from '../cluster-in-worker.ts';
 import { runInProcess } from '../run/job-process.ts';
 
@@ -23,32 +27,56 @@ export async function serveCommand(options: Overrides): Promise<void> {
   await serve(config, await openForQuestions(config));
 }
 
+type Opened = Awaited<ReturnType<typeof openForQuestions>>;
+
 /** Serves until the process is asked to end, then lets open answers finish. */
-export async function serve(config: Config, opened: Awaited<ReturnType<typeof openForQuestions>>): Promise<void> {
-  const { createApp, Jobs, resumeJobs, startServer } = await import('../../server/index.ts');
+export async function serve(config: Config, opened: Opened): Promise<void> {
+  const { createApp, OpenWorkspaces, startServer } = await import('../../server/index.ts');
+  // One ingest at a time over all workspaces, so that together they keep the pace of each host.
+  const ingests = new PQueue({ concurrency: 1 });
+  const first = await serveWorkspace(config, opened, ingests);
+  const workspaces = new OpenWorkspaces(config, async (other) => {
+    const isNew = other.store === null && !existsSync(other.library);
+    return serveWorkspace(
+      other,
+      await (isNew ? openStores(other, { create: true }) : openForQuestions(other)),
+      ingests,
+    );
+  });
+  try {
+    const server = await startServer({ app: createApp({ ...first, workspaces, log: await openLog() }), config });
+    process.stdout.write(`Stemma is at ${server.url} (Ctrl-C ends it)\n`);
+    void warmUp(first.engine);
+    await asked();
+    await server.close();
+  } finally {
+    await Promise.all([first.close(), workspaces.close()]);
+  }
+}
+
+async function serveWorkspace(config: Config, opened: Opened, ingests: PQueue): Promise<ServedWorkspace> {
+  const { Jobs, resumeJobs } = await import('../../server/index.ts');
   const worker = clusterInWorker(config);
   const engine = openConfiguredEngine(config, opened, { clusterElsewhere: worker.cluster });
-  const jobs = new Jobs(runInProcess(config, process.argv[1]!));
+  const run = runInProcess(config, process.argv[1]!);
+  const jobs = new Jobs((task, options) => ingests.add(() => run(task, options)));
   const ended = new AbortController();
+  const close = async () => {
+    ended.abort();
+    await jobs.close();
+    await worker.close();
+    await engine.close();
+  };
   const { library, graph } = opened;
   if (library !== null && graph.kind !== 'sqlite')
     void keepFollowing({ library, graph, systems: readBundledSystems() }, ended.signal);
   try {
     if (library !== null) await resumeJobs(jobs, library, config.home);
-    const server = await startServer({
-      app: createApp({ engine, library, config, jobs, log: await openLog() }),
-      config,
-    });
-    process.stdout.write(`Stemma is at ${server.url} (Ctrl-C ends it)\n`);
-    void warmUp(engine);
-    await asked();
-    await server.close();
-  } finally {
-    ended.abort();
-    await jobs.close();
-    await worker.close();
-    await engine.close();
+  } catch (error) {
+    await close();
+    throw error;
   }
+  return { config, engine, library, jobs, close };
 }
 
 async function openLog() {

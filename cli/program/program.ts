@@ -4,6 +4,7 @@ import { addCheck, addLists, addPrune, addRead } from './program-lists.ts';
 import { addQuestions } from './program-questions.ts';
 import { addReview, addWhyMerged } from './program-review.ts';
 import { addUpkeep } from './program-upkeep.ts';
+import { addWorkspaces } from './program-workspaces.ts';
 import { storeOption } from './store-option.ts';
 
 export function createProgram(version: string): Command {
@@ -23,6 +24,7 @@ export function createProgram(version: string): Command {
   addRead(program);
   addResolve(program);
   addLists(program);
+  addWorkspaces(program);
   addCheck(program);
   addPrune(program);
   addUpkeep(program);

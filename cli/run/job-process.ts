@@ -14,13 +14,20 @@ const patienceMs = 20_000;
 const mostMemory = 2000;
 
 /** @param main the program's own file */
-export function runInProcess(config: Pick<Config, 'home' | 'store' | 'library'>, main: string): RunTask {
+export function runInProcess(config: Config, main: string): RunTask {
+  const { root, workspace, store } = config;
+  const env = { STEMMA_HOME: root.home, STEMMA_STORE: root.store ?? root.library, STEMMA_WORKSPACE: workspace ?? '' };
+  const ownStore = store === null || config.home === root.home ? [] : ['--store', store];
   return (task, { onEvent, signal }) =>
     new Promise((resolve, reject) => {
-      const child = spawn(process.execPath, [`--max-old-space-size=${mostMemory}`, main, ...argumentsOf(task)], {
-        env: { ...process.env, STEMMA_HOME: config.home, STEMMA_STORE: config.store ?? config.library },
-        stdio: ['ignore', 'pipe', 'pipe'],
-      });
+      const child = spawn(
+        process.execPath,
+        [`--max-old-space-size=${mostMemory}`, main, ...argumentsOf(task), ...ownStore],
+        {
+          env: { ...process.env, ...env },
+          stdio: ['ignore', 'pipe', 'pipe'],
+        },
+      );
       const stop = () => {
         child.kill('SIGTERM');
         setTimeout(() => child.kill('SIGKILL'), patienceMs).unref();

@@ -33,6 +33,7 @@ export const contents: readonly Section[] = [
     pages: [
       { name: 'check-in-ci', label: 'Check a list in CI' },
       { name: 'zotero-obsidian', label: 'Zotero, JabRef, Obsidian' },
+      { name: 'workspaces', label: 'Keep fields apart' },
       { name: 'sources', label: 'The network, and keys' },
       { name: 'neo4j', label: 'Use Neo4j' },
       { name: 'assistant', label: 'Ask from an assistant' },

@@ -4,8 +4,8 @@ import type { Config } from '../../app/config.ts';
 import { builtPageFolder } from '../page.ts';
 import { type Exposure, isExposed } from './safety.ts';
 
-export function pathHider(config: Exposure & Pick<Config, 'home'>): (text: string) => string {
+export function pathHider(config: Exposure & Pick<Config, 'root'>): (text: string) => string {
   if (!isExposed(config)) return (text) => text;
   const program = dirname(dirname(builtPageFolder()));
-  return (text) => text.replaceAll(config.home, 'STEMMA_HOME').replaceAll(program, 'stemma');
+  return (text) => text.replaceAll(config.root.home, 'STEMMA_HOME').replaceAll(program, 'stemma');
 }

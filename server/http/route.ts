@@ -8,6 +8,7 @@ import type { Answer } from '../../graph/answers/answer.ts';
 import type { Engine } from '../../graph/index.ts';
 import type { Library } from '../../ingest/index.ts';
 import type { Jobs } from '../jobs/jobs.ts';
+import type { OpenWorkspaces } from '../open-workspaces.ts';
 import type { EventsReply } from './events.ts';
 import type { Metrics } from './metrics.ts';
 
@@ -20,6 +21,7 @@ export interface ServerContext {
   readonly library: Library | null;
   readonly config: Config;
   readonly jobs: Jobs;
+  readonly workspaces: OpenWorkspaces;
   readonly metrics: Metrics;
   readonly routes: readonly AnyRoute[];
   /** Of the routes, in OpenAPI. */

@@ -1,5 +1,5 @@
 /** Routes on Express: check what comes, answer, send. Other methods of a known address are a 405 that names the right ones. */
-import express, { type Express, type NextFunction, type Request, type RequestHandler, type Response } from 'express';
+import express, { type IRouter, type NextFunction, type Request, type RequestHandler, type Response } from 'express';
 import { checkInput } from './check-input.ts';
 import { EventsReply, sendEvents } from './events.ts';
 import { Gate } from './gate.ts';
@@ -18,7 +18,7 @@ const heavyQuestions = { running: 4, waiting: 64 };
 /** Of one question, with its time in the queue. */
 export const defaultTimeLimitMs = 120_000;
 
-export function serveRoutes(app: Express, context: ServerContext, timeLimitMs = defaultTimeLimitMs): void {
+export function serveRoutes(app: IRouter, context: ServerContext, timeLimitMs = defaultTimeLimitMs): void {
   const kept = new KeptAnswers(context.engine.store);
   for (const path of new Set(context.routes.map((route) => route.path))) {
     const here = context.routes.filter((route) => route.path === path);

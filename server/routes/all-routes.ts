@@ -11,6 +11,7 @@ import { readRoutes } from './read.ts';
 import { reviewRoutes } from './review.ts';
 import { serviceRoutes } from './service.ts';
 import { whyMergedRoute } from './why-merged.ts';
+import { workspaceRoutes } from './workspaces.ts';
 
 export const allRoutes: readonly AnyRoute[] = [
   ...serviceRoutes,
@@ -18,6 +19,7 @@ export const allRoutes: readonly AnyRoute[] = [
   ...jobRoutes,
   ...reviewRoutes,
   ...listRoutes,
+  ...workspaceRoutes,
   ...paperRoutes,
   ...questionRoutes,
   ...readRoutes,

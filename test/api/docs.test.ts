@@ -26,6 +26,8 @@ describe('the reference of routes', () => {
     const paxos = { text: 'Paxos', kind: 'paper', papers: [parliament] };
     const bodies: Readonly<Record<string, object>> = {
       'POST /api/ask': { question: { ask: 'descendants', of: paxos } },
+      'POST /api/workspaces': { name: 'crispr' },
+      'POST /api/workspaces/{workspace}/rename': { name: 'gene-editing' },
       'POST /api/lists': { name: 'list', text: '- [Paxos](https://example.org/)' },
       'POST /api/lists/{list}/decisions': { key, notAPaper: true },
     };

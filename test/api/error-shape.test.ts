@@ -63,9 +63,9 @@ describe.each(named(allRoutes))('%s', (_, each) => {
 
 describe.each(named(allRoutes.filter(({ path }) => path.includes('{'))))('%s', (_, each) => {
   it('says that there is no such thing', async () => {
-    const path = each.path.replace('{id}', 'doi:10.1%2Fnone').replace('{list}', 'none');
+    const path = each.path.replace('{id}', 'doi:10.1%2Fnone').replace(/\{(list|workspace)\}/, 'none');
     // Bodies are checked before anything is looked up.
-    const body = each.body === undefined ? undefined : { same: ['a', 'b'] };
+    const body = [{ same: ['a', 'b'] }, { name: 'a' }, {}].find((one) => each.body?.safeParse(one).success);
     expectProblem(await request(app)[each.method](path).send(body), 'not-found');
   });
 
