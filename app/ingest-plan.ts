@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { bundledBibliographies, bundledList } from '../data/index.ts';
-import { fold, identifierKeys, parseIdentifier, StemmaError } from '../graph/index.ts';
+import { fold, identifierKeys, StemmaError } from '../graph/index.ts';
+import { parsePaperIdentifier } from '../graph/model/identifiers.ts';
 import {
   collectionInput,
   decisionsTexts,
@@ -53,6 +54,8 @@ export async function bundledPlan(online: Online | null = null): Promise<IngestP
       lists: [list],
       collections: [await openBibliography(bibliography, { name: 'bundled' })],
       ...askedOf(online),
+      // The collection has its own citing papers.
+      ...(online?.citations === 'auto' ? { citations: 0 } : {}),
     }),
   };
 }
@@ -132,12 +135,12 @@ interface GivenOptions {
   readonly allowPrivate?: boolean;
 }
 
-/** Each list once, however often it is named; identifiers together are one list. */
+/** Each list once, however often it is named; papers named one by one are one list. */
 async function readGivenLists(names: readonly string[], options: GivenOptions): Promise<ListText[]> {
   const given = new Map<string, ListText>();
   const keys: string[] = [];
   for (const name of names) {
-    const key = namedIdentifier(name);
+    const key = namedIdentifier(name) ?? namedTitle(name);
     if (key !== null) keys.push(key);
     else {
       const list = await readGivenList(name, options);
@@ -152,9 +155,19 @@ const isAddress = (name: string) => /^https?:\/\//i.test(name);
 /** A DOI, an arXiv id, an OpenAlex id, or the address of a paper's page: whatever names a paper and no list. */
 function namedIdentifier(name: string): string | null {
   if (name === '-' || existsSync(name)) return null;
-  if (!isAddress(name)) return parseIdentifier(name);
+  if (!isAddress(name)) return parsePaperIdentifier(name);
   const [key] = identifierKeys(linkIdentifiers(name).identifiers);
   return key ?? null;
+}
+
+/** Three words or more that do not look like the path of a file; `title: …` marks any other title. */
+function namedTitle(name: string): string | null {
+  if (existsSync(name)) return null;
+  const text = name.trim().replace(/\s+/g, ' ');
+  const marked = /^title: ?(.+)/i.exec(text)?.[1];
+  if (marked !== undefined) return marked;
+  const isPath = /^(?:[.~/\\]|\w+:[/\\])|\.[a-z]\w{1,7}$|\/$/i.test(text) || existsSync(text.split(/[/\\]/)[0]!);
+  return isPath || text.split(' ').length < 3 ? null : text;
 }
 
 async function readGivenList(name: string, { format, online, allowPrivate }: GivenOptions): Promise<ListText> {

@@ -20,7 +20,7 @@ export interface OnlineOptions {
 export interface Online {
   readonly open: OpenSources;
   readonly depth: number;
-  readonly citations: number;
+  readonly citations: number | 'auto';
   readonly limits: { readonly inAll: number; readonly perPaper: number };
   /** Nothing is asked over the network. */
   readonly offline: boolean;
@@ -37,7 +37,8 @@ const usualWorks = 20_000;
 /** @throws StemmaError `wrong-use` */
 export function openOnline(config: Config, options: OnlineOptions): Online {
   const depth = wholeNumber('--depth', options.depth ?? '1', deepest);
-  const citations = wholeNumber('--citations', options.citations ?? '0', mostCitations);
+  const citations =
+    options.citations === undefined ? 'auto' : wholeNumber('--citations', options.citations, mostCitations);
   const limits = {
     inAll: wholeNumber('--limit', options.limit ?? String(usualWorks), mostWorks),
     perPaper: wholeNumber('--limit-per-paper', options.limitPerPaper ?? String(mostWorks), mostWorks),

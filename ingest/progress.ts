@@ -5,7 +5,7 @@
 import type { EntryKind } from '../graph/model/reading-list.ts';
 import type { MetadataSource, SourceRequests } from './sources/metadata-source.ts';
 
-export type IngestStage = 'read' | 'resolve' | 'look-up' | 'search' | 'expand' | 'merge' | 'store';
+export type IngestStage = 'read' | 'resolve' | 'look-up' | 'search' | 'expand' | 'citations' | 'merge' | 'store';
 
 export type IngestEvent =
   | {
@@ -39,6 +39,10 @@ export interface LineProgress {
 }
 
 export type OnIngestEvent = (event: IngestEvent) => void;
+
+export function stageProgress(stage: IngestStage, onEvent: OnIngestEvent | undefined) {
+  return (done: number, total: number): void => onEvent?.({ type: 'stage', stage, done, total });
+}
 
 /** Before this a pace is chance. */
 const shortestMs = 500;

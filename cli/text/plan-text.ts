@@ -5,6 +5,7 @@ const stages: Readonly<Record<PlannedStage['stage'], string>> = {
   'look-up': 'Looking up identifiers',
   search: 'Searching titles',
   expand: 'Following references',
+  citations: 'Finding citing works',
 };
 
 export function describePlan(plan: OnlinePlan, budgets: Budgets, now: number): string {
@@ -19,6 +20,9 @@ export function describePlan(plan: OnlinePlan, budgets: Budgets, now: number): s
       );
     }
   }
+  const all = plan.stages.flatMap(({ requests }) => requests);
+  const total = (what: 'requests' | 'credits') => all.reduce((sum, each) => sum + each[what], 0).toLocaleString('en');
+  lines.push(`In all: about ${total('requests')} requests and ${total('credits')} credits.`);
   for (const { name } of registrations) {
     const budget = budgets.get(name, now);
     if (budget === undefined) continue;

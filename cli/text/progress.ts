@@ -15,6 +15,7 @@ const labels: Readonly<Record<IngestStage, string>> = {
   'look-up': 'Asking sources',
   search: 'Searching titles',
   expand: 'Following references',
+  citations: 'Finding citing works',
   merge: 'Merging references',
   store: 'Storing the graph',
 };

@@ -12,6 +12,7 @@ import { ImportRows } from './import-rows.ts';
 import { KeyRows } from './key-rows.ts';
 import { ListRows } from './list-rows.ts';
 import { PaperEvidence } from './paper-evidence.ts';
+import { PendingReferences } from './pending-references.ts';
 import { tableNames } from './schema.ts';
 import { WorkGraph } from './work-graph.ts';
 import { WorkRows } from './work-rows.ts';
@@ -39,6 +40,7 @@ export class Library {
   readonly papers: PaperEvidence;
   readonly imports: ImportRows;
   readonly keys: KeyRows;
+  readonly pending: PendingReferences;
   readonly notes: ChangeNotes;
   readonly search: WorkSearch;
   readonly graph: WorkGraph;
@@ -53,6 +55,7 @@ export class Library {
     this.notes = new ChangeNotes(connection);
     this.imports = new ImportRows(connection);
     this.keys = new KeyRows(connection);
+    this.pending = new PendingReferences(connection);
     this.graph = new WorkGraph(connection);
     this.search = new WorkSearch(connection, this.works);
     this.papers = new PaperEvidence(connection, this.works, this.imports);

@@ -92,9 +92,14 @@ CREATE INDEX citation_keys_by_paper ON citation_keys (paper);
 CREATE INDEX citation_keys_by_first_paper ON citation_keys (first_paper) WHERE first_paper IS NOT NULL;
 `;
 
+const pendingReferences = `
+CREATE TABLE pending_references (cited TEXT NOT NULL, citing TEXT NOT NULL, position INTEGER NOT NULL,
+  PRIMARY KEY (cited, citing)) WITHOUT ROWID;
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
-  steps: [tables, importedCitations, citationKeys, keepKeysOfLibrary],
+  steps: [tables, importedCitations, citationKeys, keepKeysOfLibrary, pendingReferences],
 };
 
 export const tableNames: readonly string[] = libraryPart.steps

@@ -23,6 +23,7 @@ import {
 import { type ReadList, readGivenLists } from './list-input.ts';
 import { type Found, type LookUpRequest, lookUp } from './look-up.ts';
 import type { LeftOut } from './online/expansion-limit.ts';
+import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
 import { updateLibrary } from './update-library.ts';
 
@@ -69,9 +70,28 @@ export async function ingest(
   onEvent({ type: 'stage', stage: 'read', done: lists.given.length, total: lists.given.length });
   const decisions = parseListDecisions(await readListDecisions(library, lists, request));
   const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
-  const found = await lookUp(lists.given, { ...request, onFound }, decisions, onEvent, signal);
-  const read = await library.transaction((current) => mergeFound(current, request, found, options));
-  const followed = await followIfThere(stores, onEvent);
+  const formerItems = new Set(lists.given.flatMap((list) => formerItemsOf(list, request.lists)));
+  const found = await lookUp(lists.given, { ...request, onFound, formerItems }, decisions, onEvent, signal);
+  return storeFound(stores, request, found, options);
+}
+
+/** The items that a list which grows line by line had before, unless they are given again. */
+function formerItemsOf({ list, items }: ReadList, inputs: IngestRequest['lists']): ReadList['items'] {
+  const added = inputs.find(({ origin, adds }) => adds === true && origin === list.origin);
+  if (added === undefined) return [];
+  const [given, lines] = [new Set(added.text.split('\n')), list.text.split('\n')];
+  return items.filter(({ line }) => !given.has(lines[line - 1]!));
+}
+
+/** Merges what was found in one transaction, and lets the graph follow. */
+export async function storeFound(
+  stores: Stores,
+  request: IngestRequest,
+  found: Found,
+  options: IngestOptions,
+): Promise<IngestReport> {
+  const read = await stores.library.transaction((current) => mergeFound(current, request, found, options));
+  const followed = await followIfThere(stores, options.onEvent);
   return { ...read, ...followed, online: namedParts(request.sources, found.online.stages), left: found.online.left };
 }
 
@@ -112,20 +132,13 @@ async function mergeFound(
   };
 }
 
-/** All that a run found. What was known whole before is not replaced by what was met at its edge. */
+/** All that a run found. */
 function gatherEvidence(library: Library, collections: readonly BibliographySource[], found: Found): Evidence {
   const papers = collections.flatMap((collection) => collection.papers);
-  const { edge } = found.online;
-  const stored = library.evidence.records(edge.map(({ key }) => key));
-  const isKnownWhole = (key: string) => stored.get(key)?.referencesStatus === 'known';
+  const online = joinStored(library, found.online);
   return {
-    records: [
-      ...papers.map(({ record }) => record),
-      ...edge.filter(({ key }) => !isKnownWhole(key)),
-      ...found.records,
-      ...found.online.records,
-    ],
-    references: [...papers.flatMap(({ references }) => references), ...found.online.references, ...found.references],
+    records: [...papers.map(({ record }) => record), ...found.records, ...online.records],
+    references: [...papers.flatMap(({ references }) => references), ...online.references, ...found.references],
   };
 }
 

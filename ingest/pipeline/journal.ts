@@ -30,6 +30,18 @@ export function collectionSources(library: Library): Set<string> {
   return new Set(jobs.filter(({ id }) => id.startsWith(prefix)).map(({ id }) => id.slice(prefix.length)));
 }
 
+/** Notes that the user fetched works around these papers, so that `prune` keeps them. */
+export function noteExpanded(library: Library, papers: readonly string[], now: Date): Promise<void> {
+  const time = now.toISOString();
+  const job = { kind: 'expand', status: 'done', startedAt: time, finishedAt: time, detail: '{}' } as const;
+  return library.writeJobs(papers.map((id) => ({ ...job, id: `expand:${id}` })));
+}
+
+/** Ids as they were at the time: some may be aliases now. */
+export function expandedPapers(library: Library): string[] {
+  return library.jobs('expand').map(({ id }) => id.slice('expand:'.length));
+}
+
 /** Grows when the same inputs would give another graph than with an older Stemma. */
 const pipelineVersion = 4;
 

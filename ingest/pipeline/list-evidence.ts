@@ -13,6 +13,11 @@ export function listKey({ origin }: { readonly origin: string }): string {
   return `${listSource}:${origin}`;
 }
 
+/** Keys the references that a list took over from the demo when that was removed. */
+export function keptKey(list: { readonly origin: string }): string {
+  return `kept:${listKey(list)}`;
+}
+
 export function entryKey(list: { readonly origin: string }, item: ReadItem, at: number): string {
   return `${listKey(list)}#${item.key}${at === 0 ? '' : `#${at + 1}`}`;
 }

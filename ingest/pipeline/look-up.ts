@@ -6,18 +6,19 @@ import type { PaperMention } from '../read/entry/read-item.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
 import type { OnFound } from './line-events.ts';
 import type { ReadList } from './list-input.ts';
+import type { CitationCount } from './online/citing-sample.ts';
 import type { ExpansionLimits } from './online/expansion-limit.ts';
-import { findOnline, type OnlineFindings } from './online/find-online.ts';
+import { findOnline, type OnlineFindings, type OnlineRequest } from './online/find-online.ts';
 import { sourceCandidates } from './resolve/candidates.ts';
 import { askedMentions, resolveItems } from './resolve/resolve-list.ts';
 
-export interface LookUpRequest {
+export interface LookUpRequest extends Pick<OnlineRequest, 'thisYear' | 'formerItems'> {
   /** Where lines of lists are looked up; networked ones are asked after the others, in this order. */
   readonly sources: readonly MetadataSource[];
   /** Steps along references that networked sources are asked for. Default 1. */
   readonly depth?: number;
   /** How many of the works that cite a work of the lists networked sources are asked for. Default 0. */
-  readonly citations?: number;
+  readonly citations?: CitationCount;
   /** How much beyond the lists' own works is followed; everything unless given. */
   readonly limits?: ExpansionLimits;
   /** Called when a source has the paper of a line. */
@@ -64,10 +65,10 @@ export async function lookUp(
   const decided = lists.flatMap(({ list }) =>
     [...(decisions.get(list.id)?.entries.values() ?? [])].flatMap(({ papers = [] }) => papers),
   );
-  const { depth = 1, citations = 0, limits = {}, onFound } = request;
+  const { depth = 1, citations = 0 } = request;
   return {
     ...found,
-    online: await findOnline({ items, known, decided, sources, depth, citations, limits, onFound }, onEvent, signal),
+    online: await findOnline({ ...request, items, known, decided, sources, depth, citations }, onEvent, signal),
   };
 }
 

@@ -1,6 +1,7 @@
 /**
  * Takes out what no reading list and no collection leads to. Kept are the papers that lists mean, papers of collections,
  * everything older that these stand on, step by step along references, and what cites a paper of a list or collection.
+ * A kept paper that the user expanded counts like a listed one.
  * What remains is the library that the remaining evidence gives, as if the rest had never come.
  */
 import type { StoredPaper } from '../../graph/model/paper.ts';
@@ -9,9 +10,9 @@ import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
 import type { WorkCitation } from '../library/work-graph.ts';
 import { followIfThere } from './follow-library.ts';
-import { collectionSources } from './journal.ts';
+import { collectionSources, expandedPapers } from './journal.ts';
 import { parseListDecisions, storedDecisions } from './list-decisions.ts';
-import { updateLibrary } from './update-library.ts';
+import { type LibraryUpdate, updateLibrary } from './update-library.ts';
 
 export interface PruneReport {
   /** What goes, or would go. */
@@ -53,15 +54,7 @@ async function pruneNow(library: Library): Promise<PruneReport> {
   const works = library.graph.works();
   const reached = reachedWorks(library, before);
   const records = library.graph.recordsBeyond(reached);
-  const decisions = parseListDecisions(storedDecisions(library));
-  await updateLibrary(library, {
-    evidence: { records: [], references: [] },
-    removedRecords: records,
-    decisions,
-    formerly: checkDecided(decisions).decided,
-    sources: [],
-    searched: new Map(),
-  });
+  await removeEvidence(library, { removedRecords: records });
   const kept = new Set(library.graph.works().map(({ id }) => id));
   const left = library.graph.citations().length;
   const gone = works.filter(({ id }) => !kept.has(id));
@@ -76,6 +69,23 @@ async function pruneNow(library: Library): Promise<PruneReport> {
   };
 }
 
+/** Removes lists and records within the caller's transaction. */
+export async function removeEvidence(
+  library: Library,
+  change: Partial<Pick<LibraryUpdate, 'removed' | 'removedRecords' | 'evidence'>>,
+): Promise<void> {
+  const decisions = new Map(parseListDecisions(storedDecisions(library)));
+  const formerly = checkDecided(decisions).decided;
+  for (const { id } of change.removed ?? []) decisions.delete(id);
+  const evidence = { records: [], references: [] };
+  await updateLibrary(library, { evidence, ...change, decisions, formerly, sources: [], searched: new Map() });
+}
+
+/** Keys of the records that no list and no collection leads to. */
+export function recordsOfNobody(library: Library): string[] {
+  return library.graph.recordsBeyond(reachedWorks(library, library.graph.citations()));
+}
+
 /** How many works no list and no collection leads to. */
 export function worksOfNobody(library: Library): number {
   return library.works.counts().works - reachedWorks(library, library.graph.citations()).size;
@@ -86,6 +96,18 @@ function reachedWorks(library: Library, citations: readonly WorkCitation[]): Set
   const roots = new Set(library.graph.listed());
   for (const work of library.graph.ofSources([...collectionSources(library)])) roots.add(work);
   for (const work of library.graph.imported()) roots.add(work);
+  const expanded = [...library.works.find(expandedPapers(library)).values()].map(({ n }) => n);
+  for (;;) {
+    const reached = reachedFrom(roots, citations);
+    const more = expanded.filter((work) => reached.has(work) && !roots.has(work));
+    if (more.length === 0) return reached;
+    for (const work of more) roots.add(work);
+  }
+}
+
+/** The works, those that cite them (newer), and all their ancestors (older). */
+function reachedFrom(works: ReadonlySet<number>, citations: readonly WorkCitation[]): Set<number> {
+  const roots = new Set(works);
   const cites = new Map<number, number[]>();
   const reached = new Set(roots);
   for (const [citing, cited] of citations) {
@@ -94,7 +116,7 @@ function reachedWorks(library: Library, citations: readonly WorkCitation[]): Set
     else known.push(cited);
     if (roots.has(cited)) reached.add(citing);
   }
-  // Only what roots stand on is followed: what else a citing paper cites came for its sake, and it cites nothing else.
+  // Only what roots stand on is followed, not what else a citing paper cites.
   const open = [...roots];
   for (let work = open.pop(); work !== undefined; work = open.pop()) {
     for (const cited of cites.get(work) ?? []) {

@@ -8,7 +8,7 @@ import type { ListDecisions } from '../library/decisions.ts';
 import type { Library } from '../library/library.ts';
 import type { Decided } from '../works/clusters.ts';
 import { type DecisionsInForce, putInForce } from './decisions-in-force.ts';
-import { evidenceOfList, listKey } from './list-evidence.ts';
+import { evidenceOfList, keptKey, listKey } from './list-evidence.ts';
 import { type ReadList, readAgain } from './list-input.ts';
 import { type GivenResolving, resolveAgain, resolveGiven } from './resolve-lists.ts';
 
@@ -52,11 +52,12 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
     removed: [
       ...removedRecords,
       ...former.filter((key) => !kept.has(key)),
-      ...removed.flatMap((list) => [listKey(list), ...library.evidence.keysFrom(`${listKey(list)}#`)]),
+      ...removed.flatMap((list) => [listKey(list), keptKey(list), ...library.evidence.keysFrom(`${listKey(list)}#`)]),
     ],
     decided: now,
     decidedIds: idsOfChangedPairs(update.formerly, now),
   });
+  library.pending.removeOf(removedRecords);
   for (const { id } of removed) library.lists.remove(id);
   for (const list of given) {
     signal?.throwIfAborted();

@@ -43,3 +43,8 @@ export function plannedAsking(requests: readonly ApiRequest[], { kinds }: HostPo
 export function repeated(request: ApiRequest | null, count: number): ApiRequest[] {
   return request === null ? [] : Array.from({ length: Math.ceil(count) }, () => request);
 }
+
+export function sumPlanned(parts: readonly PlannedAsking[]): PlannedAsking {
+  const sum = (field: keyof PlannedAsking) => parts.reduce((total, part) => total + part[field], 0);
+  return { requests: sum('requests'), credits: sum('credits'), seconds: sum('seconds') };
+}

@@ -69,7 +69,16 @@ export function withReview(items: readonly ReviewItem[]): ReadonlyMap<string, re
 }
 
 /** The stages in their order, and which part of the whole each is for a person who waits. */
-const shares = { read: 2, resolve: 8, 'look-up': 20, search: 40, expand: 20, merge: 5, store: 5 } as const;
+const shares = {
+  read: 2,
+  resolve: 8,
+  'look-up': 20,
+  search: 25,
+  expand: 20,
+  citations: 15,
+  merge: 5,
+  store: 5,
+} as const;
 
 /** How much of the job is done, in [0, 1]. */
 export function doneShare({ status, progress }: Pick<RunningJob, 'status' | 'progress'>): number {

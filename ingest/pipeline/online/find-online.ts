@@ -1,19 +1,22 @@
 /**
  * What the networked sources know of lists: identifiers first, which are cheap and sure, then titles that nothing at hand
- * knows, then the references of everything found. A source that cannot answer costs its own part only, and is named.
+ * knows, then the references and citing works. A source that cannot answer costs its own part only, and is named.
  */
 import { identifierKeys, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
-import type { OnIngestEvent } from '../../progress.ts';
+import type { PendingReference } from '../../library/pending-references.ts';
+import { type IngestStage, type OnIngestEvent, stageProgress } from '../../progress.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { OnFound } from '../line-events.ts';
 import { askedMentions } from '../resolve/resolve-list.ts';
 import { askInfluence, withInfluence } from './ask-influence.ts';
+import { type CitationCount, citingRequests } from './citing-sample.ts';
+import { type CitingSearch, citingQuotes, citingWorks } from './citing-works.ts';
 import { ExpansionBudget, type ExpansionLimits, type LeftOut } from './expansion-limit.ts';
-import { followReferences } from './follow-references.ts';
+import { type Edge, type FollowOptions, followReferences } from './follow-references.ts';
 import { FoundWorks, hasReferences } from './found-works.ts';
-import { type Asking, identify } from './identify.ts';
+import { type Asking, identify, type KeyGroup } from './identify.ts';
 import { searchedKinds } from './search-rounds.ts';
 import { type OpenMention, type SearchedItem, searchTitles } from './search-titles.ts';
 import { type StageCount, Stages } from './stages.ts';
@@ -29,7 +32,11 @@ export interface OnlineRequest {
   /** Steps along references from the works of the lists. */
   readonly depth: number;
   /** How many of the works that cite a work of the lists are taken, most cited first. */
-  readonly citations: number;
+  readonly citations: CitationCount;
+  /** Decides which citing works are recent; the system's year unless given. */
+  readonly thisYear?: number;
+  /** Lines that a growing list had before: their citing works were fetched when they were added. */
+  readonly formerItems?: ReadonlySet<ReadItem>;
   readonly limits?: ExpansionLimits;
   /** Called when a source has the paper of a line. */
   readonly onFound?: OnFound | undefined;
@@ -40,6 +47,8 @@ export interface OnlineFindings {
   readonly references: readonly SourceReference[];
   /** Records whose lists were not followed: they do not replace what is stored already. */
   readonly edge: readonly SourceRecord[];
+  /** References of those records that lead out of the run. */
+  readonly pending?: readonly PendingReference[];
   /** What searches found for lines that no identifier named, by the item's key. */
   readonly searched: ReadonlyMap<string, SearchedItem>;
   /** References to identifiers that nobody knows. */
@@ -60,8 +69,7 @@ export async function findOnline(
   const stages = new Stages();
   const asking: Asking = { found, stages, signal, onFound };
   const mentions = request.items.flatMap((item) => askedMentions(item).map((mention) => ({ item, mention })));
-  const stage = (name: 'look-up' | 'search' | 'expand') => (done: number, total: number) =>
-    onEvent({ type: 'stage', stage: name, done, total });
+  const stage = (name: IngestStage) => stageProgress(name, onEvent);
   const lookUp = stage('look-up');
   lookUp(0, 2);
   const groups = mentions.map(({ mention }) => groupOf(mention, known.get(mention) ?? []));
@@ -82,23 +90,65 @@ export async function findOnline(
   await identify(searched, sources, asking);
   lookUp(2, 2);
   const all = [...groups, ...decided, ...searched];
-  const works = found.related(all.flat());
   const budget = new ExpansionBudget(request.limits);
-  const options = { depth: request.depth, onProgress: stage('expand'), budget };
-  const followed = await followReferences(works, sources, asking, options);
-  const citing = await citingWorks(works, request, asking, budget);
-  const influence = await askInfluence(all, sources, asking);
-  const workKeys = new Set(works.map(({ key }) => key));
-  const edgeKeys = new Set([...followed.edge, ...citing.records].map(({ key }) => key));
-  const inner = [...found.records.values()].filter(({ key }) => workKeys.has(key) || !edgeKeys.has(key));
+  const own = await followWorks(all, sources, asking, { depth: request.depth, onProgress: stage('expand'), budget });
+  const seeds = mentions.flatMap(({ item, mention }, at) =>
+    request.formerItems?.has(item) === true
+      ? []
+      : [[...groups[at]!, ...identifierKeys(search.matched.get(mention)?.identifiers ?? {})]],
+  );
+  const citing = await sampleCiting([...seeds, ...decided], own.records, request, asking, {
+    onProgress: stage('citations'),
+    budget,
+  });
+  return { ...withEdges(own, ...citing), searched: search.searched, left: budget.left, stages: stages.counts };
+}
+
+/** The records of these works, their references (older), and how they use them. */
+export async function followWorks(
+  groups: readonly KeyGroup[],
+  sources: readonly MetadataSource[],
+  asking: Asking,
+  options: FollowOptions,
+): Promise<Pick<OnlineFindings, 'records' | 'references' | 'edge' | 'pending' | 'dangling'>> {
+  const { found } = asking;
+  const { references, ...followed } = await followReferences(found.related(groups.flat()), sources, asking, options);
+  const influence = await askInfluence(groups, sources, asking);
+  const edgeKeys = new Set(followed.edge.map(({ key }) => key));
+  const records = [...found.records.values()].filter(({ key }) => !edgeKeys.has(key));
+  return { ...followed, ...withInfluence({ records, references }, influence) };
+}
+
+export function withEdges<T extends Partial<OnlineFindings>>(findings: T, ...edges: readonly Edge[]): T {
+  const { references = [], edge = [], pending = [] } = findings;
   return {
-    ...withInfluence({ records: inner, references: [...followed.references, ...citing.references] }, influence),
-    edge: [...followed.edge, ...citing.records].filter(({ key }) => !workKeys.has(key)),
-    searched: search.searched,
-    dangling: followed.dangling,
-    left: budget.left,
-    stages: stages.counts,
+    ...findings,
+    references: references.concat(...edges.map((each) => each.references)),
+    edge: edge.concat(...edges.map((each) => each.records)),
+    pending: pending.concat(...edges.map((each) => each.pending)),
   };
+}
+
+/** @param records those of the lists' works, from every source */
+async function sampleCiting(
+  groups: readonly KeyGroup[],
+  records: readonly SourceRecord[],
+  { sources, citations, thisYear = new Date().getUTCFullYear() }: OnlineRequest,
+  asking: Asking,
+  search: Omit<CitingSearch, 'requests'>,
+): Promise<Edge[]> {
+  const seeds = groups.filter((keys) => asking.found.related(keys).length > 0);
+  const citing = await citingWorks(seeds, sources, asking, {
+    ...search,
+    requests: (own, source) => {
+      const keys = own.filter((seed) => citations !== 'auto' || seed.reportedCitationCount !== 0).map(({ key }) => key);
+      return citingRequests(keys, source, { citations, seeds: seeds.length, thisYear });
+    },
+  });
+  if (citing.records.length === 0) return [];
+  const keys = new Set(asking.found.related(seeds.flat()).flatMap(({ identifiers }) => identifierKeys(identifiers)));
+  const ofSeeds = records.filter(({ identifiers }) => identifierKeys(identifiers).some((key) => keys.has(key)));
+  return [citing, await citingQuotes(ofSeeds, sources, asking)];
 }
 
 function groupOf(mention: PaperMention, records: readonly SourceRecord[]): string[] {
@@ -120,36 +170,4 @@ function isOpen(
   const isNameless = mention.title === '' && mention.text === undefined;
   if (hasReferences(records) || !searchedKinds.has(item.kind) || isNameless) return false;
   return found.related(groupOf(mention, records)).length === 0;
-}
-
-/** Works that cite those of the lists; of their own lists only what leads to works of the run. */
-async function citingWorks(
-  works: readonly SourceRecord[],
-  { citations, sources }: OnlineRequest,
-  asking: Asking,
-  budget: ExpansionBudget,
-): Promise<{ records: SourceRecord[]; references: SourceReference[] }> {
-  const { found, stages, signal } = asking;
-  const records = new Map<string, SourceRecord>();
-  const source = sources.find(({ capabilities }) => capabilities.citations === true);
-  if (citations === 0 || source === undefined) return { records: [], references: [] };
-  const own = works.filter((record) => found.sourceOf(record) === source).map(({ key }) => key);
-  const planned = source.planner?.citations(own, citations);
-  const lists = await stages.measure('citations', source, planned, () =>
-    Promise.all(own.map((key) => source.citations!(key, citations, signal))),
-  );
-  const all = lists.flat().filter(({ key }) => !found.records.has(key));
-  const cited = new Map<string, number>();
-  for (const { key } of all) cited.set(key, (cited.get(key) ?? 0) + 1);
-  const different = [...new Map(all.map((record) => [record.key, record])).values()];
-  for (const record of budget.chooseCitations(different, ({ key }) => cited.get(key)!)) records.set(record.key, record);
-  for (const record of records.values()) found.add(record, source);
-  const followed = await followReferences([...records.values()], [], asking, { depth: 0, onProgress: () => {} });
-  const inRun = followed.references.filter(({ identifiers }) =>
-    identifierKeys(identifiers).some((key) => found.withKey(key).some(({ key: other }) => !records.has(other))),
-  );
-  return {
-    records: [...records.values()].map((record) => ({ ...record, referencesStatus: 'partial' as const })),
-    references: inRun,
-  };
 }

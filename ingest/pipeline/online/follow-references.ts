@@ -5,18 +5,29 @@
  */
 import { type Identifiers, identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
 import { authorNames, type SourceRecord, type SourceReference } from '../../evidence.ts';
+import type { PendingReference } from '../../library/pending-references.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { ExpansionBudget } from './expansion-limit.ts';
-import type { FoundWorks } from './found-works.ts';
+import { type FoundWorks, hasReferences } from './found-works.ts';
 import type { Asking } from './identify.ts';
 
 export interface Followed {
   readonly references: readonly SourceReference[];
   /** Records of works at the last depth, whose lists are not followed. */
   readonly edge: readonly SourceRecord[];
+  readonly pending: readonly PendingReference[];
   /** Entries that are an identifier nobody knows. */
   readonly dangling: number;
+}
+
+/** Works whose references are not looked up. */
+export interface Edge {
+  readonly records: readonly SourceRecord[];
+  /** Their references to works of the run. */
+  readonly references: readonly SourceReference[];
+  /** Their other references, as far as these name a record by its key. */
+  readonly pending: readonly PendingReference[];
 }
 
 export interface FollowOptions {
@@ -52,8 +63,13 @@ export async function followReferences(
   }
   onProgress(depth + 1, depth + 1);
   const named = references.flatMap((entry) => withTitle(entry, found) ?? []);
-  const { entries, records } = await edgeLists(depth === 0 ? [] : level, inner, asking);
-  return { references: [...named, ...entries], edge: records, dangling: references.length - named.length };
+  const edge = await edgeLists(depth === 0 ? [] : level.filter(({ key }) => !inner.has(key)), asking);
+  return {
+    references: [...named, ...edge.references],
+    edge: edge.records,
+    pending: edge.pending,
+    dangling: references.length - named.length,
+  };
 }
 
 /** The reference lists of these works, from the sources that gave them. */
@@ -110,9 +126,16 @@ function withTitle(entry: SourceReference, found: FoundWorks): SourceReference |
     entry.identifiers[scheme] === undefined ? [] : found.withKey(`${scheme}:${entry.identifiers[scheme]}`).sort(byKey),
   );
   if (record === undefined) return null;
-  const { title, authors, year, venue } = record;
+  return { ...entry, ...referenceTo(record, entry.record, entry.order), identifiers: entry.identifiers };
+}
+
+/** A reference that prints the cited record's words, and the id that its own source gave it. */
+export function referenceTo(cited: SourceRecord, citing: string, order: number): SourceReference {
+  const { title, authors, year, venue } = cited;
   const raw = [authorNames(authors).join(', '), title, venue, year].filter((part) => part).join('. ');
-  return { ...entry, raw, title, authors, year, venue };
+  const own = Object.entries(cited.identifiers).filter(([scheme]) => scheme === cited.source);
+  const identifiers = own.length > 0 ? Object.fromEntries(own) : cited.identifiers;
+  return { record: citing, order, raw, title, authors, year, venue, identifiers };
 }
 
 /** Whichever host answered first, the same record speaks. */
@@ -125,24 +148,21 @@ function isNameless({ title, raw }: SourceReference): boolean {
   return title === null && /^(?:https?:\/\/\S+|10\.\d{4,9}\/\S+|arxiv:\S+)$/i.test(raw);
 }
 
-/** Of the lists at the edge, what leads to works of the run. */
-async function edgeLists(
-  level: readonly SourceRecord[],
-  inner: ReadonlyMap<string, SourceRecord>,
-  { found, signal }: Asking,
-): Promise<{ entries: SourceReference[]; records: SourceRecord[] }> {
-  const records: SourceRecord[] = [];
-  const all: SourceReference[] = [];
-  for (const record of level) {
-    if (inner.has(record.key)) continue;
-    const isAtHand = record.referencesStatus === 'known' || record.referencesStatus === 'partial';
-    const lists = isAtHand ? await found.references(record, signal) : [];
-    const entries = lists.filter(({ identifiers }) =>
-      identifierKeys(identifiers).some((key) => found.withKey(key).length > 0),
-    );
-    all.push(...entries.flatMap((entry) => withTitle(entry, found) ?? []));
-    const referencesStatus = entries.length > 0 ? ('partial' as const) : ('unknown' as const);
-    records.push(isAtHand ? { ...record, referencesStatus } : record);
+/** Takes the reference lists that came with these records; sends no request. */
+export async function edgeLists(works: readonly SourceRecord[], { found, signal }: Asking): Promise<Edge> {
+  const references: SourceReference[] = [];
+  const pending: PendingReference[] = [];
+  for (const record of works.filter((each) => hasReferences([each]))) {
+    for (const entry of await found.references(record, signal)) {
+      const keys = identifierKeys(entry.identifiers);
+      const named = keys.some((key) => found.withKey(key).length > 0) ? withTitle(entry, found) : null;
+      const cited = keys.find((key) => key.startsWith(`${record.source}:`));
+      if (named !== null) references.push(named);
+      else if (cited !== undefined && isNameless(entry)) pending.push([cited, record.key, entry.order]);
+    }
   }
-  return { entries: all, records };
+  const records = works.map((record) =>
+    hasReferences([record]) ? { ...record, referencesStatus: 'partial' as const } : record,
+  );
+  return { records, references, pending };
 }

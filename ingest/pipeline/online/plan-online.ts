@@ -7,8 +7,10 @@ import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
-import type { PlannedAsking } from '../../sources/source-planner.ts';
+import { type PlannedAsking, sumPlanned } from '../../sources/source-planner.ts';
 import { askedMentions } from '../resolve/resolve-list.ts';
+import { type CitationCount, citingRequests, plannedCiting } from './citing-sample.ts';
+import { maxQuotedSeeds } from './citing-works.ts';
 import { hasReferences } from './found-works.ts';
 import { searchedKinds, searchOrder } from './search-rounds.ts';
 
@@ -17,7 +19,7 @@ export interface PlannedRequests extends PlannedAsking {
 }
 
 export interface PlannedStage {
-  readonly stage: 'look-up' | 'search' | 'expand';
+  readonly stage: 'look-up' | 'search' | 'expand' | 'citations';
   /** False: it depends on answers. */
   readonly isCounted: boolean;
   readonly requests: readonly PlannedRequests[];
@@ -38,7 +40,7 @@ export function planOnline(
   items: readonly ReadItem[],
   known: ReadonlyMap<PaperMention, readonly SourceRecord[]>,
   sources: readonly MetadataSource[],
-  { depth, citations }: { readonly depth: number; readonly citations: number },
+  { depth, citations }: { readonly depth: number; readonly citations: CitationCount },
 ): OnlinePlan {
   const mentions = items.flatMap((item) => askedMentions(item).map((mention) => ({ item, mention })));
   const groups = mentions.map(({ mention }) => [
@@ -65,7 +67,8 @@ export function planOnline(
         requests: some(always.map((one) => named(one, lookUpOf(one, groups.flat())))),
       },
       { stage: 'search', isCounted: false, requests: some(searches) },
-      { stage: 'expand', isCounted: false, requests: some(expansion(papers, titles, sources, { depth, citations })) },
+      { stage: 'expand', isCounted: false, requests: some(expansion(papers, titles, sources, depth)) },
+      ...citing(papers, sources, citations),
     ],
   };
 }
@@ -85,7 +88,7 @@ function expansion(
   papers: number,
   titles: number,
   sources: readonly MetadataSource[],
-  { depth, citations }: { readonly depth: number; readonly citations: number },
+  depth: number,
 ): PlannedRequests[] {
   const [first] = sources.filter(({ planner }) => planner !== undefined);
   if (first === undefined || papers === 0) return [];
@@ -95,32 +98,33 @@ function expansion(
     if (identifiers.length === 0) return named(source, nothing);
     if (asked === 'without-record') return named(source, works(papers * usual.withoutRecord));
     const use = source.planner?.influence(papers) ?? nothing;
-    if (asked === 'without-references') return named(source, sum([works(papers * usual.withoutReferences), use]));
+    if (asked === 'without-references')
+      return named(source, sumPlanned([works(papers * usual.withoutReferences), use]));
     const again = source === first || identifiers.includes('doi') ? works(titles * usual.settled) : nothing;
-    return named(source, source === first ? sum([again, ...levels(papers, source, depth, citations)]) : again);
+    return named(source, source === first ? sumPlanned([again, ...levels(papers, source, depth)]) : again);
   });
 }
 
-/** Works that the papers cite, step by step, and those that cite them. */
-function levels(papers: number, { planner }: MetadataSource, depth: number, citations: number): PlannedAsking[] {
+/** Works that the papers cite, step by step. */
+function levels(papers: number, { planner }: MetadataSource, depth: number): PlannedAsking[] {
   if (planner === undefined) return [];
-  const steps = Array.from({ length: depth }, (_, step) => planner.works(papers * usual.newReferences ** (step + 1)));
-  const keys = citations === 0 ? [] : Array.from({ length: papers }, (_, at) => `work:${at}`);
-  return [...steps, planner.citations(keys, citations)];
+  return Array.from({ length: depth }, (_, step) => planner.works(papers * usual.newReferences ** (step + 1)));
+}
+
+/** Works that cite the papers, from the first source that knows such; for a few papers, the citing sentences too. */
+function citing(seeds: number, sources: readonly MetadataSource[], citations: CitationCount): PlannedStage[] {
+  const first = sources.find(({ capabilities }) => capabilities.citations === true);
+  if (first === undefined || citations === 0) return [];
+  const keys = Array.from({ length: seeds }, (_, at) => `work:${at}`);
+  const requests = sources.map((source) => {
+    const works = source === first ? citingRequests(keys, source, { citations, seeds, thisYear: 0 }) : [];
+    const quoted = source.quote !== undefined && seeds <= maxQuotedSeeds ? keys : [];
+    return named(source, plannedCiting([...works, ...quoted.map((key) => ({ cited: [key], limit: 1 }))], source));
+  });
+  return [{ stage: 'citations', isCounted: false, requests: some(requests) }];
 }
 
 const nothing: PlannedAsking = { requests: 0, credits: 0, seconds: 0 };
-
-function sum(parts: readonly PlannedAsking[]): PlannedAsking {
-  return parts.reduce(
-    (total, { requests, credits, seconds }) => ({
-      requests: total.requests + requests,
-      credits: total.credits + credits,
-      seconds: total.seconds + seconds,
-    }),
-    nothing,
-  );
-}
 
 function named({ name }: MetadataSource, asking: PlannedAsking): PlannedRequests {
   return { source: name, ...asking };
