@@ -9,7 +9,7 @@ export const stemmaDefaults = { depth: 2, limit: 90 } as const;
 /** About as many as one picture of everything can show. */
 export const fieldDefaults = { limit: 300 } as const;
 /** As many as a teacher would name. */
-export const prerequisitesDefaults = { limit: 12 } as const;
+export const prerequisitesDefaults = { limit: 12, relatedLimit: 10 } as const;
 export const similarDefaults = { limit: 20 } as const;
 export const authorsDefaults = { limit: 10 } as const;
 export const pathsDefaults = { limit: 5 } as const;

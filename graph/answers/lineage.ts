@@ -60,6 +60,7 @@ export const stemma = z
             .string()
             .nullable()
             .describe('Id of the root or paper it hangs from; null when all between were left out'),
+          nearness: z.number().nullable().describe('Co-citation and coupling with its parent, from about -1 to 2'),
           why: z
             .string()
             .nullable()

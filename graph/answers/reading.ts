@@ -6,9 +6,19 @@ import { subject } from './study.ts';
 
 const examples = z.array(z.string()).describe('Three at most, most cited first');
 
+const relevance = z
+  .number()
+  .describe('From 0 to 1: mean similarity to the references of the paper, or to the papers of the topic');
+
 export const prerequisites = z
   .strictObject({
-    query: z.strictObject({ of: subject, limit: z.int() }),
+    query: z.strictObject({
+      of: subject,
+      ids: z.array(z.string()).describe('Of the roots'),
+      limit: z.int(),
+      relatedLimit: z.int(),
+    }),
+    basis: z.enum(['references', 'topic']).describe('What `relevance` is measured to'),
     roots: z.array(paper).describe('The paper asked about, or the most typical ones of a topic'),
     prerequisites: z
       .array(
@@ -16,6 +26,8 @@ export const prerequisites = z
           paper,
           says: z.string().describe('What it added, and what the paper asked about takes from it'),
           insteadOf: z.string().exactOptional().describe('The harder paper on the same thing that it stands for'),
+          relevance,
+          final: z.number().describe('The score of its rank; compares papers of one answer'),
           support: z
             .strictObject({ citing: z.int(), among: z.int() })
             .describe('How many of the others here cite it, among how many'),
@@ -34,6 +46,9 @@ export const prerequisites = z
         }),
       )
       .describe('Best first'),
+    related: z
+      .array(z.strictObject({ paper, relevance }))
+      .describe('Similar and older, but no ancestors; by relevance'),
     papers: namedPapers,
     completeness,
     scope: scopeIfAny,
@@ -41,7 +56,7 @@ export const prerequisites = z
   .meta({ id: 'Prerequisites' });
 
 export type PrerequisitesAnswer = Answer<typeof prerequisites>;
-export type PrerequisitesQuery = PrerequisitesAnswer['query'];
+export type PrerequisitesQuery = Omit<PrerequisitesAnswer['query'], 'ids'>;
 /** Why a paper is a prerequisite. */
 export type Reasons = PrerequisitesAnswer['prerequisites'][number]['why'];
 

@@ -79,10 +79,16 @@ const definitions = {
   }),
   prerequisites: defineQuestion({
     summary: 'What to read before a paper or topic, best first, and why',
-    parameters: { of: subjectName, limit: limit(prerequisitesDefaults.limit) },
+    parameters: {
+      of: subjectName,
+      limit: limit(prerequisitesDefaults.limit),
+      related: wholeNumber(0, 200)
+        .default(prerequisitesDefaults.relatedLimit)
+        .describe('Related papers in the JSON answer at most'),
+    },
     answer: prerequisites,
-    handle: async ({ of, limit }, { engine, subject, signal }) =>
-      engine.prerequisites({ of: await subject(of), limit }, signal),
+    handle: async ({ of, limit, related }, { engine, subject, signal }) =>
+      engine.prerequisites({ of: await subject(of), limit, relatedLimit: related }, signal),
     say: ({ limit }, of) => sayQuestion({ ask: 'prerequisites', of, limit }),
     http: '/api/prerequisites?of=Raft',
     command: { arguments: ['of'], examples: ['Raft', 'consensus'] },

@@ -9,6 +9,7 @@ import type { ComparedLists, ListAnswer } from '../answers/list.ts';
 import type { Neighbour, Paper, PaperDetails, Subgraph } from '../answers/paper.ts';
 import type { MainPathAnswer, MainPathQuery, PathsAnswer, PathsQuery } from '../answers/paths.ts';
 import type { PrerequisitesAnswer, PrerequisitesQuery, SimilarAnswer } from '../answers/reading.ts';
+import type { ReadingOrderAnswer } from '../answers/reading-order.ts';
 import type { Plan, Subject } from '../answers/study.ts';
 import type { NeighbourDirection } from '../model/citation.ts';
 import type { ListSummary } from '../model/reading-list.ts';
@@ -97,6 +98,8 @@ export interface Engine {
   understand(text: string, options: ReadOptions, signal?: AbortSignal): Promise<Understanding>;
   /** What to read to understand a paper or topic, in stages and weeks, and why. */
   plan(query: PlanQuery, signal?: AbortSignal): Promise<Plan>;
+  /** Some papers, each after those of them that it builds on. */
+  readingOrder(query: ReadingOrderAnswer['query'], signal?: AbortSignal): Promise<ReadingOrderAnswer>;
   /** What two subjects share, and where they part. */
   compare(query: Pick<CompareQuery, 'of' | 'and'> & Partial<CompareQuery>, signal?: AbortSignal): Promise<Comparison>;
   /** What people run that was built on it. */

@@ -42,6 +42,7 @@ import { mainPathOf } from './queries/main-path.ts';
 import { neighboursOf } from './queries/neighbours.ts';
 import { paperDetails } from './queries/paper.ts';
 import { pathsBetween } from './queries/paths.ts';
+import { readingOrderOf } from './queries/released/reading-order.ts';
 import { similarTo } from './queries/similar.ts';
 import { statsOf } from './queries/stats.ts';
 import { stemmaOf } from './queries/stemma.ts';
@@ -119,6 +120,12 @@ export function openEngine({
         aroundNeed(store, [query.of], ['stages', 'basis', 'left']),
         async (loaded) =>
           planFor(store, loaded, query, { systems: await systemsIn(loaded), questions: topicQuestions }),
+        signal,
+      ),
+    readingOrder: (query, signal) =>
+      holder.consistently(
+        { whole: wholeGraphOnly.readingOrder },
+        (loaded) => readingOrderOf(store, loaded, query),
         signal,
       ),
     compare: (query, signal) =>

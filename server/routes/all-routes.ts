@@ -8,6 +8,7 @@ import { listRoutes } from './lists.ts';
 import { paperRoute, paperRoutes } from './papers.ts';
 import { questionRoutes } from './questions.ts';
 import { readRoutes } from './read.ts';
+import { readingOrderRoute } from './reading-order.ts';
 import { reviewRoutes } from './review.ts';
 import { serviceRoutes } from './service.ts';
 import { whyMergedRoute } from './why-merged.ts';
@@ -28,4 +29,5 @@ export const allRoutes: readonly AnyRoute[] = [
   paperRoute,
   ...graphRoutes,
   fieldRoute,
+  readingOrderRoute,
 ];

@@ -40,6 +40,7 @@ export function refusal(why: string, size: Size, maxCitations: number): StemmaEr
 export const wholeGraphOnly = {
   field: 'The field shows the papers that are most cited in the whole graph.',
   subjects: 'A topic is found by the words of all titles.',
+  readingOrder: 'A reading order follows chains through the whole graph.',
   clusters: 'Clusters divide the whole graph.',
   mainPath: 'The main path runs through the whole graph; name the papers of a collection to have theirs.',
   mainPathBetween: 'The main path between two papers counts every chain between them.',

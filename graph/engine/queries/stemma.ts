@@ -15,6 +15,7 @@ import { completenessOf } from '../papers/completeness.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { measuredReason, statedReason } from '../papers/why-descent.ts';
 import { limitRule, walkAndChoose } from './lineage.ts';
+import { nearness } from './released/fields.ts';
 
 export interface StemmaQuery extends LineageQuery {
   /** Papers of the answer whose branches are shown whole, beyond the limit; ids that are not in it change nothing. */
@@ -54,6 +55,7 @@ export async function stemmaOf(
       paper: papers.paper(each.paper),
       depth: walked.get(each.paper)!.depth,
       parent: each.parent === null ? null : papers.id(each.parent),
+      nearness: each.parent === null ? null : nearness(graph, each.paper, each.parent, roots.includes(each.parent)),
       why: reasons.of(each),
       hidden: hidden.get(each.paper) ?? 0,
     })),

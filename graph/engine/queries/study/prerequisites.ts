@@ -10,6 +10,8 @@ import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
 import { subjectPapers } from '../../names/topic-papers.ts';
 import { completenessOf } from '../../papers/completeness.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
+import { byYearThenId } from '../../papers/paper-order.ts';
+import { relatedPapers, relevance } from '../released/fields.ts';
 import { StudyReasons } from './why-study.ts';
 
 /** Papers that stand for a topic in the reasons. */
@@ -40,17 +42,28 @@ export async function prerequisitesOf(
   ]);
   const says = await StudyReasons.load(store, papers, { goal, chosen });
   const support = supportAmong(graph, numbers);
+  const related = relatedPapers(graph, roots, numbers, query.relatedLimit);
+  const beside = await NumberedPapers.fetch(store, loaded, related);
+  const scores = chosen.map(({ worth }) => worth).sort((a, b) => b - a);
   return {
-    query,
+    query: { ...query, ids: papers.ids(roots) },
+    basis: goal === null ? 'topic' : 'references',
     roots: roots.map((number) => papers.paper(number)),
     prerequisites: chosen.map(({ paper, insteadOf }, at) => ({
       paper: papers.paper(paper),
       says: says.of(paper),
       ...(insteadOf === undefined ? {} : { insteadOf: papers.id(insteadOf) }),
+      relevance: relevance(graph, roots, paper),
+      final: scores[at]!,
       support: { citing: support.get(paper)!, among: numbers.length - 1 },
       why: withIds(why[at]!, papers),
     })),
-    papers: papers.all(),
+    related: related
+      .map((paper) => ({ paper: beside.paper(paper), relevance: relevance(graph, roots, paper) }))
+      .sort((a, b) => b.relevance - a.relevance),
+    papers: [...new Map([...papers.all(), ...beside.all()].map((paper) => [paper.id, paper])).values()].sort(
+      byYearThenId,
+    ),
     completeness: completenessOf(papers.all()),
     ...scopeIfAny(loaded),
   };
