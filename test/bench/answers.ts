@@ -8,7 +8,7 @@ import { readPapers, toTitledGraph } from './answers/benchmark-graph.ts';
 import { openField, planTopics, type Syllabus } from './answers/field.ts';
 import type { CpuTimes } from './answers/figures.ts';
 import { hasFile, readLines } from './answers/files.ts';
-import { findSources, joinByTitle, type NamedSources } from './answers/named-sources.ts';
+import { findSources, joinByTitle, type NamedSources, planSources } from './answers/named-sources.ts';
 import {
   divideSurveys,
   findReadingLists,
@@ -16,6 +16,7 @@ import {
   type SubjectFigures,
   type Survey,
 } from './answers/surveys.ts';
+import { type DescentFigures, type Evidence, findDescent } from './answers/withheld.ts';
 import { load, loadSentence } from './machine.ts';
 
 const usage = `usage: STEMMA_CORPUS=… npm run bench:answers -- [--data FOLDER] [--json]
@@ -82,6 +83,7 @@ function onGraph(folder: string): Row[] {
     const joined = joinByTitle(papers ?? [], sources);
     const ids = joined.papers.map(({ id }) => id);
     const found = findSources(toTitledGraph(joined.papers, 'off'), ids, joined.placed);
+    const planned = planSources(toTitledGraph(joined.papers, 'on'), ids, joined.placed);
     rows.push(
       row(
         'Which paper does this one come from?',
@@ -90,6 +92,7 @@ function onGraph(folder: string): Row[] {
         0.33,
         `${found.papers} papers`,
       ),
+      row("A paper's plan", 'named sources in it', planned, null, `${found.papers} papers`),
     );
   }
   if (surveys !== null) {
@@ -141,10 +144,23 @@ async function onField(folder: string): Promise<Row[]> {
       row(question, 'recall', found.recall, 0.75, of),
       row(question, 'pairs in the same order', found.order, null, of),
       ...cpuRows(question, found.cpu, of),
+      ...descentRows('metadata', await findDescent(field.engine.store, 'metadata')),
+      ...descentRows('mentions', await findDescent(field.engine.store, 'mentions')),
     ];
   } finally {
     await field.close();
   }
+}
+
+function descentRows(evidence: Evidence, { links, inTree, asBranch, inPlan, planSize }: DescentFigures): Row[] {
+  const question = evidence === 'metadata' ? 'Descent, labels and mentions withheld' : 'Descent, labels withheld';
+  const of = `${links} model-labelled links`;
+  return [
+    row(question, "in the older paper's tree", inTree, null, of),
+    row(question, 'as a branch of that tree', asBranch, null, of),
+    row(question, "in the newer paper's plan", inPlan, 0.8, of),
+    row(question, 'papers before the goal', planSize, null, of),
+  ];
 }
 
 function row(question: string, measure: string, measured: number, goal: number | null, of: string): Row {

@@ -28,6 +28,8 @@ export function* changedFacts(known: KnownPapers, fresh: KnownPapers, renumberin
     const kept = [...all].map(([paper, value]) => [numberOf[paper]!, value] as const);
     return new Map([...kept.filter(([paper]) => paper >= 0 && isKept(paper)), ...more]);
   };
+  const keptFrom = (all: ArrayLike<number>) => (own: number, paper: number) =>
+    isKept(paper) ? all[formerOf[paper]!]! : own;
   const strength = new CitationStrength(graph, fresh.strength);
   strength.addFrom(new CitationStrength(former, known.strength), numberOf, isKept);
   yield;
@@ -49,7 +51,9 @@ export function* changedFacts(known: KnownPapers, fresh: KnownPapers, renumberin
     surveys: joinedSet(known.surveys, fresh.surveys),
     authors: joinedRows(known.authors, fresh.authors, formerOf),
     notes: joinedMap(known.notes, fresh.notes),
-    isReadable: fresh.isReadable.map((own, paper) => (isKept(paper) ? known.isReadable[formerOf[paper]!]! : own)),
+    isReadable: fresh.isReadable.map(keptFrom(known.isReadable)),
+    worldwide: fresh.worldwide.map(keptFrom(known.worldwide)),
+    pages: fresh.pages.map(keptFrom(known.pages)),
     strength: strength.arrays,
     names,
   };

@@ -7,12 +7,15 @@ import type { PaperFacts, PaperNotes } from '../../lineage/facts/paper-facts.ts'
 import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../lineage/facts/title-words.ts';
 import type { Citation } from '../../model/citation.ts';
 import { fold } from '../../model/folding.ts';
+import { pageCount } from '../../model/page-count.ts';
 import type { Author, PaperType, StoredPaper } from '../../model/paper.ts';
 import { surname } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type PaperNames, PaperNamesCollector } from './paper-names.ts';
 
 const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset']);
+/** Assumed where no page range is known. */
+const usualPages: Partial<Record<PaperType, number>> = { book: 300, thesis: 150 };
 
 /** What was read, as plain data that can be kept in a file. Papers are numbered as in the graph. */
 export interface KnownPapers {
@@ -26,6 +29,8 @@ export interface KnownPapers {
   readonly authors: CompressedRows;
   readonly notes: ReadonlyMap<number, PaperNotes>;
   readonly isReadable: Uint8Array;
+  readonly worldwide: Uint32Array;
+  readonly pages: Uint16Array;
   readonly strength: StrengthArrays;
   readonly names: PaperNames;
 }
@@ -67,11 +72,13 @@ export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
     topics: known.names.topics,
     strength: new CitationStrength(graph, known.strength),
     isReadable: known.isReadable,
+    worldwide: known.worldwide,
+    pages: known.pages,
   };
 }
 
 const explaining = /\b(?:simple|revisited|tutorial|introduction|explained|primer)\b/i;
-const surveying = /\b(?:survey|overview|SoK|state of the art)\b/i;
+const surveying = /\b(?:survey|overview|SoK|state of the art|(?:a|systematic|literature) review|meta-analysis)\b/i;
 const surveyVenue = /\bsurveys\b/i;
 
 class FactsCollector {
@@ -84,6 +91,8 @@ class FactsCollector {
   readonly #surveys = new Set<number>();
   readonly #names = new PaperNamesCollector();
   readonly #isReadable: Uint8Array;
+  readonly #worldwide: Uint32Array;
+  readonly #pages: Uint16Array;
   readonly #strength: CitationStrength;
 
   constructor(graph: CitationGraph) {
@@ -91,6 +100,8 @@ class FactsCollector {
     this.#titles = new Array<string | null>(graph.paperCount).fill(null);
     this.#authors = new AuthorNumbers(graph.paperCount);
     this.#isReadable = new Uint8Array(graph.paperCount);
+    this.#worldwide = new Uint32Array(graph.paperCount);
+    this.#pages = new Uint16Array(graph.paperCount);
     this.#strength = new CitationStrength(graph);
   }
 
@@ -103,11 +114,13 @@ class FactsCollector {
       if (surveying.test(paper.title) || surveyVenue.test(paper.venue ?? '')) this.#surveys.add(number);
       this.#authors.add(number, paper.authors);
       if (paper.notes !== undefined) {
-        const { adds, topics: _, read: __, ...effort } = paper.notes;
+        const { adds, addsSource: _source, topics: _topics, read: _read, ...effort } = paper.notes;
         if (Object.keys(effort).length > 0) this.#notes.set(number, effort);
         if (adds !== undefined) this.#adds.set(number, adds);
       }
       this.#isReadable[number] = isRead(paper) ? 1 : 0;
+      this.#worldwide[number] = paper.reportedCitationCount ?? 0;
+      this.#pages[number] = pageCount(paper.print?.pages) ?? usualPages[paper.type] ?? 0;
       this.#names.add(number, paper);
     }
   }
@@ -131,6 +144,8 @@ class FactsCollector {
       authors: this.#authors.toRows(),
       notes: this.#notes,
       isReadable: this.#isReadable,
+      worldwide: this.#worldwide,
+      pages: this.#pages,
       strength: this.#strength.arrays,
       names: this.#names.finish(this.#titles.length),
     };

@@ -1,5 +1,6 @@
 /** What names mean in this graph: the answers that the question grammar needs (`graph/questions/names.ts`). */
 import type { Subject } from '../../answers/study.ts';
+import { distinctWords } from '../../lineage/facts/title-words.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
 import type { Meaning, Names } from '../../questions/names.ts';
@@ -201,12 +202,17 @@ export class GraphNames implements Names {
 
   /** A phrase that several titles have is a topic, whether papers carry its name or not: "vector clocks". */
   async #asTopic(text: string, papers: readonly CountedPaper[], least = leastTitles): Promise<readonly Meaning[]> {
-    if (titlesWith(text, papers) < least) return [];
+    if (titlesWith(text, papers) < least && (await this.#formsOf(text)) < least) return [];
     const ids = await this.#index.papersOfWords(text);
     const subject: Subject = { text, kind: 'topic', papers: ids.slice(0, mostPapers) };
     return ids.length === 0
       ? []
       : [{ subject, isExact: false, weight: nameWeights.words, year: null, isFromWords: true }];
+  }
+
+  /** Counts titles with another form of the phrase. The index drops stop words, so a text that has some would match too much. */
+  async #formsOf(text: string): Promise<number> {
+    return distinctWords(text).length === searchWords(text).length ? this.#index.countPhrase(text) : 0;
   }
 
   /** "Diffusion models" is a topic, though the title of a survey begins so. One word is a name, however many titles have it. */

@@ -1,5 +1,6 @@
 /** What the words of all titles tell, where they are held: it spares most questions to the store's full text. */
 import { knownWords, papersWithWords } from '../../lineage/facts/title-words.ts';
+import { papersWithPhrase } from '../../lineage/facts/word-forms.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -10,6 +11,8 @@ export interface TitleIndex {
   readonly papersOfWords: (text: string) => Promise<readonly string[]>;
   /** Papers whose titles have all words of the text; none when there are more than `most`. */
   readonly papersTitled: (text: string, most: number) => Promise<readonly string[]>;
+  /** Counts the titles that have the phrase in any form of its words. */
+  readonly countPhrase: (text: string) => Promise<number>;
   /** Whether some title has the word. */
   readonly hasWord: (word: string) => Promise<boolean>;
 }
@@ -17,6 +20,7 @@ export interface TitleIndex {
 export const noIndex: TitleIndex = {
   papersOfWords: async () => [],
   papersTitled: async () => [],
+  countPhrase: async () => 0,
   hasWord: async () => false,
 };
 
@@ -40,6 +44,7 @@ export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
         const papers = papersWithWords((await facts([])).contents, text);
         return papers.length > most ? [] : Array.from(papers, (paper) => graph.ids.at(paper));
       }),
+    countPhrase: (text) => onWhole(async ({ facts }) => papersWithPhrase((await facts([])).contents, text).length),
     hasWord: (word) => onWhole(async ({ facts }) => knownWords((await facts([])).titles, word).length > 0),
   };
 }

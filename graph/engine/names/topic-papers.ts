@@ -1,7 +1,10 @@
 /** Which papers make a topic: those that carry its name, or else those that its words lead to. */
 import type { Subject } from '../../answers/study.ts';
 import { type CitationGraph, timesCited } from '../../lineage/arrays/citation-graph.ts';
-import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
+import { mostCited } from '../../lineage/arrays/ranked-papers.ts';
+import { nameKey, namesOfPaper } from '../../lineage/facts/name-index.ts';
+import { areCurated, type PaperFacts, renown } from '../../lineage/facts/paper-facts.ts';
+import { papersWithPhrase } from '../../lineage/facts/word-forms.ts';
 import { carriedTopic } from '../../lineage/similarity/carried-topic.ts';
 import { completeList } from '../../lineage/similarity/complete-list.ts';
 import { topicFromWords } from '../../lineage/similarity/topic-from-words.ts';
@@ -15,6 +18,10 @@ import { findPapers } from './find-papers.ts';
 
 /** A topic that is not a paper's first says less of it. */
 const furtherTopic = 0.4;
+/** A classifier's first keywords are what a paper is about; later ones may only be related. */
+const keyword = { leading: 4, weight: 0.95, laterWeight: 0.7 } as const;
+/** Papers with the topic in their title belong to it, and the best known of them are its landmarks. */
+const titled = { landmarks: 3, landmarkWeight: 0.95, weight: 0.7 } as const;
 /** Papers that stand for words, usually. */
 const fromWords = 40;
 /** Weight from which a paper stands for words by itself: what builds on it builds on the topic. */
@@ -34,7 +41,29 @@ export function topicPapers(
   const citationCount = (paper: number) => timesCited(graph, paper);
   const carried = carriedTopic({ ...facts, ids: graph.ids, citationCount }, text);
   if (carried === undefined) return papersOfWords(graph, facts, text, most);
-  return new Map(carried.papers.map((paper) => [paper, carried.isMainOf(paper) ? 1 : furtherTopic]));
+  const isCurated = areCurated(facts, carried.papers);
+  const further = (paper: number): number => (isCurated ? furtherTopic : keywordWeight(facts, paper, text));
+  const members = new Map(carried.papers.map((paper) => [paper, carried.isMainOf(paper) ? 1 : further(paper)]));
+  return isCurated ? members : withTitled(members, bestKnownTitled(graph, facts, text, most));
+}
+
+function keywordWeight({ topics }: PaperFacts, paper: number, text: string): number {
+  const leading = namesOfPaper(topics, paper).slice(0, keyword.leading).map(nameKey);
+  return leading.includes(nameKey(text)) ? keyword.weight : keyword.laterWeight;
+}
+
+/** Returns papers whose titles have the phrase in any form, the best known first. */
+function bestKnownTitled(graph: CitationGraph, facts: PaperFacts, text: string, limit: number): number[] {
+  const papers = papersWithPhrase(facts.contents, text).filter((paper) => facts.isReadable[paper] === 1);
+  return mostCited(Uint32Array.from(papers), limit, (paper) => Math.round(renown(graph, facts, paper)), graph.ids);
+}
+
+function withTitled(members: Map<number, number>, papers: readonly number[]): Map<number, number> {
+  papers.forEach((paper, place) => {
+    const weight = place < titled.landmarks ? titled.landmarkWeight : titled.weight;
+    members.set(paper, Math.max(members.get(paper) ?? 0, weight));
+  });
+  return members;
 }
 
 /** The papers that stand for some words, the most typical first; none where the whole graph is not held. */
@@ -65,10 +94,12 @@ function papersOfWords(
 function topicOfWords(graph: CitationGraph, facts: PaperFacts, text: string, most: number): Map<number, number> {
   const words = facts.contents;
   const found = topicFromWords(graph, words, text);
-  if (found.length === 0) return new Map();
-  const ranked = completeList(graph, words, found).filter(([paper]) => facts.isReadable[paper] === 1);
+  const named = bestKnownTitled(graph, facts, text, Math.ceil(most / 2));
+  const seeds = found.length > 0 ? found : named.map((paper) => [paper, 1 / named.length] as const);
+  if (seeds.length === 0) return new Map();
+  const ranked = completeList(graph, words, seeds).filter(([paper]) => facts.isReadable[paper] === 1);
   const best = ranked[0]?.[1] ?? 1;
-  return new Map(ranked.slice(0, most).map(([paper, score]) => [paper, (score / best) ** 5]));
+  return withTitled(new Map(ranked.slice(0, most).map(([paper, score]) => [paper, (score / best) ** 5])), named);
 }
 
 /** Looked at where only a part of the graph is at hand. */

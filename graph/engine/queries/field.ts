@@ -12,9 +12,9 @@ import { Descent } from '../../lineage/descent/descent.ts';
 import { transitiveReduction } from '../../lineage/paths/transitive-reduction.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
-import { nextTurn } from '../memory/next-turn.ts';
 import { findPapers } from '../names/find-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
+import { listedPapers } from '../papers/listed-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { byYearThenId } from '../papers/paper-order.ts';
 
@@ -56,20 +56,6 @@ function othersOf(graph: CitationGraph, listed: ReadonlySet<number>): Uint32Arra
 async function numbersOf(store: GraphStore, { graph }: LoadedGraph, ids: readonly string[]): Promise<number[]> {
   const papers = await findPapers(store, ids);
   return papers.flatMap(({ id }) => graph.ids.numberOf(id) ?? []);
-}
-
-export async function listedPapers(store: GraphStore, { graph }: LoadedGraph): Promise<Set<number>> {
-  const listed = new Set<number>();
-  for (const { id } of await store.lists()) {
-    await nextTurn();
-    const ids = (await store.list(id))?.entries.flatMap(({ papers }) => papers) ?? [];
-    // Entries may name papers by former ids.
-    for (const paper of (await store.resolve(ids)).values()) {
-      const number = graph.ids.numberOf(paper);
-      if (number !== undefined) listed.add(number);
-    }
-  }
-  return listed;
 }
 
 /**

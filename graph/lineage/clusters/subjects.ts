@@ -13,6 +13,8 @@ import { type Clustering, leidenOnNetwork } from './leiden.ts';
 import type { ClusterNetwork } from './leiden-network.ts';
 import { alikePairs, type Likenesses, PaperVectors } from './paper-vectors.ts';
 
+type ClusterFacts = Pick<PaperFacts, 'titles' | 'topics'> & Partial<Pick<PaperFacts, 'notes'>>;
+
 export interface SubjectOptions {
   /** Higher gives more, smaller subjects; 1 as many as people make. */
   readonly resolution?: number;
@@ -33,7 +35,7 @@ const fewPapers = 20;
 /** The subject of each of `papers`, by its place; numbered by size, largest first. */
 export function subjectsAmong(
   graph: CitationGraph,
-  facts: Pick<PaperFacts, 'titles' | 'topics'>,
+  facts: ClusterFacts,
   papers: readonly number[],
   options: SubjectOptions = {},
 ): Clustering {
@@ -41,11 +43,7 @@ export function subjectsAmong(
 }
 
 /** How much the papers are alike: made once for several divisions. */
-export function likenessesAmong(
-  graph: CitationGraph,
-  facts: Pick<PaperFacts, 'titles' | 'topics'>,
-  papers: readonly number[],
-): Likenesses {
+export function likenessesAmong(graph: CitationGraph, facts: ClusterFacts, papers: readonly number[]): Likenesses {
   return alikePairs(vectorsOf(graph, facts, papers));
 }
 
@@ -63,7 +61,7 @@ export function divide(pairs: Likenesses, { resolution = 1, seed = 1 }: SubjectO
 
 function vectorsOf(
   graph: CitationGraph,
-  { titles, topics }: Pick<PaperFacts, 'titles' | 'topics'>,
+  { titles, topics, notes }: ClusterFacts,
   papers: readonly number[],
 ): PaperVectors {
   const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
@@ -103,7 +101,12 @@ function vectorsOf(
       for (const other of citersOf(papers[at]!).subarray(0, mostAround)) tellWords(other, 0.2, tell);
     },
   });
-  const carried = papers.map((paper) => namesOfPaper(topics, paper));
+  // A classifier's topics split a field into its main topic and everything else: use them only where citations say little.
+  const usesTopics = (paper: number): boolean =>
+    notes?.get(paper)?.level !== undefined ||
+    papers.length < fewPapers ||
+    referencesOf(paper).length + citersOf(paper).length === 0;
+  const carried = papers.map((paper) => (usesTopics(paper) ? namesOfPaper(topics, paper) : []));
   const numberOf = new Map([...new Set(carried.flat())].map((topic, number) => [topic, number]));
   vectors.add(shares.topics, {
     features: numberOf.size,

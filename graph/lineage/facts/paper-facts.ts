@@ -1,5 +1,6 @@
 /** What answers know of papers beside who cites whom: by paper number, every part of it possibly unknown. */
 import type { ReaderNotes } from '../../model/paper.ts';
+import { type CitationGraph, timesCited } from '../arrays/citation-graph.ts';
 import type { CompressedRows } from '../arrays/compressed-rows.ts';
 import type { CitationStrength } from './citation-strength.ts';
 import type { NameIndex } from './name-index.ts';
@@ -24,6 +25,31 @@ export interface PaperFacts {
   readonly strength: CitationStrength;
   /** 1: something that is read as a paper; web pages, software, data and papers known only from citations are not. */
   readonly isReadable: Uint8Array;
+  /** Citations as the sources count them; 0: unknown. */
+  readonly worldwide: Uint32Array;
+  /** Length by the printed page range; 0: unknown. */
+  readonly pages: Uint16Array;
+}
+
+/** Returns a paper's worldwide citation count, or its count in the graph if that is higher. */
+export function citedWorldwide(
+  graph: CitationGraph,
+  { worldwide }: Pick<PaperFacts, 'worldwide'>,
+  paper: number,
+): number {
+  return Math.max(worldwide[paper]!, timesCited(graph, paper));
+}
+
+/**
+ * Measures how well known a paper is in this field, in citations: the geometric mean of its counts here and worldwide. The first
+ * alone misses papers whose citers were not fetched; the second alone favours the manuals and methods that every field cites.
+ */
+export function renown(graph: CitationGraph, facts: Pick<PaperFacts, 'worldwide'>, paper: number): number {
+  return Math.sqrt((1 + timesCited(graph, paper)) * (1 + citedWorldwide(graph, facts, paper))) - 1;
+}
+
+export function pagesOf({ notes, pages }: Pick<PaperFacts, 'notes' | 'pages'>, paper: number): number | undefined {
+  return notes.get(paper)?.pages ?? (pages[paper] || undefined);
 }
 
 /** The authors that two papers share, as a part of those of the one that has fewer. `authors`: see `PaperFacts` */
@@ -36,4 +62,9 @@ export function sharedAuthors({ offsets, targets }: CompressedRows, a: number, b
     else j++;
   }
   return shared === 0 ? 0 : shared / Math.min(endOfA - offsets[a]!, endOfB - offsets[b]!);
+}
+
+/** Whether at least half of the papers have a curator's notes. Their topics were chosen for this field, not by a classifier. */
+export function areCurated({ notes }: Pick<PaperFacts, 'notes'>, papers: readonly number[]): boolean {
+  return 2 * papers.filter((paper) => notes.get(paper)?.level !== undefined).length >= papers.length;
 }

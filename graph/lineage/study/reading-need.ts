@@ -8,7 +8,9 @@
 import { type CitationGraph, citersOf, timesCited, unknownYear } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
 import { type PaperWeight, type WeightSums, withSums } from '../arrays/weighted-papers.ts';
+import { Descent } from '../descent/descent.ts';
 import type { CitationStrength } from '../facts/citation-strength.ts';
+import type { PaperFacts } from '../facts/paper-facts.ts';
 import { addCoCitations } from '../similarity/similar-papers.ts';
 
 const steps = 3;
@@ -28,6 +30,8 @@ const weightOfKind = {
   background: -0.5,
 } as const;
 const leastStrength = 0.1;
+/** The descent score of a reference that has nothing in common with the paper. */
+const usualScore = 1;
 /** Less than one mention: the paper itself makes little of it, however often others cite both. */
 const passingStrength = 0.8;
 
@@ -38,21 +42,37 @@ export function leanStrength(strength: CitationStrength, citing: number, cited: 
   return Math.max(leastStrength, mentions + (kind === undefined ? 0 : weightOfKind[kind]));
 }
 
+type NeedFacts = Pick<PaperFacts, 'strength' | 'titles' | 'authors'>;
+
+/**
+ * Weighs the references of a paper. Without labels they would tie, so the descent score of the family tree decides; it is
+ * squared because a few references are sources and dozens are not.
+ */
+export function referenceWeights(graph: CitationGraph, facts: NeedFacts, paper: number): Map<number, number> {
+  const descent = facts.strength.kindsOf(paper).length === 0 ? new Descent(graph, facts, paper) : undefined;
+  const weigh = (cited: number): number =>
+    descent === undefined
+      ? leanStrength(facts.strength, paper, cited)
+      : Math.max(leastStrength, descent.from(cited).total - usualScore) ** 2;
+  return new Map(Array.from(rowOf(walkRows(graph, 'references', 'lineage'), paper), (cited) => [cited, weigh(cited)]));
+}
+
 /**
  * Need of each paper, by number, at most 1 for each of its two parts. `known` papers hand nothing down.
  */
 export function readingNeed(
   graph: CitationGraph,
-  strength: CitationStrength,
+  facts: NeedFacts,
   goal: number,
   known: ReadonlySet<number> = new Set(),
 ): Map<number, number> {
+  const { strength } = facts;
   const need = new Map<number, number>();
   const add = (part: ReadonlyMap<number, number>) => {
     const most = Math.max(...part.values());
     for (const [paper, value] of part) need.set(paper, (need.get(paper) ?? 0) + value / most);
   };
-  add(leanOn(graph, strength, goal, known));
+  add(leanOn(graph, facts, goal, known));
   const strengths = new Map(
     Array.from(rowOf(walkRows(graph, 'references', 'lineage'), goal), (cited) => [
       cited,
@@ -74,18 +94,22 @@ export function readingNeed(
 /** Toward older papers. */
 export function leanOn(
   graph: CitationGraph,
-  strength: CitationStrength,
+  facts: NeedFacts,
   goal: number,
   known: ReadonlySet<number> = new Set(),
 ): Map<number, number> {
   const rows = walkRows(graph, 'references', 'lineage');
+  const { strength } = facts;
+  const ofGoal = referenceWeights(graph, facts, goal);
   const handDown = (citing: number, share: number, next: WeightSums) => {
     const references = rowOf(rows, citing);
     const strengths: number[] = [];
     const isKnown = strength.knowsReferencesOf(citing);
     let all = 0;
     for (let at = 0; at < references.length; at++) {
-      all += strengths[at] = isKnown ? leanStrength(strength, citing, references[at]!) : 1;
+      if (citing === goal) strengths[at] = ofGoal.get(references[at]!)!;
+      else strengths[at] = isKnown ? leanStrength(strength, citing, references[at]!) : 1;
+      all += strengths[at]!;
     }
     for (let at = 0; at < references.length; at++) next.add(references[at]!, (perStep * share * strengths[at]!) / all);
   };

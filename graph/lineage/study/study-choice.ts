@@ -3,12 +3,12 @@
  * one in place of a hard one on the same thing.
  */
 
-import { type CitationGraph, timesCited } from '../arrays/citation-graph.ts';
+import { type CitationGraph, paperFlags, unknownYear } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
 import { namesOfPaper } from '../facts/name-index.ts';
-import { type PaperFacts, sharedAuthors } from '../facts/paper-facts.ts';
+import { type PaperFacts, pagesOf, renown, sharedAuthors } from '../facts/paper-facts.ts';
 import { isRetelling } from '../similarity/likeness.ts';
-import { leanOn, leanStrength, readingNeed } from './reading-need.ts';
+import { leanOn, readingNeed, referenceWeights } from './reading-need.ts';
 
 export interface StudyPaper {
   readonly paper: number;
@@ -27,12 +27,18 @@ export interface StudyOptions {
   readonly known?: ReadonlySet<number>;
   /** How many systems were built on a paper; unknown: none. */
   readonly systemsOn?: (paper: number) => number;
+  /** Papers that a reading list names; they are preferred. */
+  readonly listed?: ReadonlySet<number>;
   /** Up to the limit also papers that are worth little, for readers who asked for more. */
   readonly isGenerous?: boolean;
 }
 
+/** The size of a paper's plan, the goal not counted. */
+export const papersBeforeGoal = 8;
 /** Papers of a topic whose references are looked at. */
 const leaning = 12;
+/** A listed paper counts as if it were cited twice as often. */
+const listedBonus = 1;
 const longestRead = 60;
 const mostNearest = 4;
 /** What is worth less is left out, once there are some: need is at most 2, and counts up to four times for what all cite. */
@@ -56,14 +62,14 @@ export function beforePaper(
   goal: number,
   { limit, known = new Set(), isGenerous = false }: StudyOptions,
 ): StudyPaper[] {
-  const need = readingNeed(graph, facts.strength, goal);
+  const need = readingNeed(graph, facts, goal);
   if (known.size > 0) dropNeededByKnown(graph, facts, goal, known, need);
   const easier = standIns(graph, facts, need);
   for (const [hard, easy] of easier) need.set(easy, Math.max(need.get(easy) ?? 0, ease(facts, hard) * need.get(hard)!));
   const nearest = nearestSources(graph, facts, goal).filter((paper) => !known.has(paper));
   const rest = [...need.keys()]
     .filter((paper) => isWorthReading(facts, paper) && !nearest.includes(paper))
-    .map((paper) => ({ paper, worth: need.get(paper)! * fame(graph, paper) * ease(facts, paper) }))
+    .map((paper) => ({ paper, worth: need.get(paper)! * fame(graph, facts, paper) * ease(facts, paper) }))
     .sort((a, b) => b.worth - a.worth || a.paper - b.paper);
   const best = rest[0]?.worth ?? 0;
   const ranked = [
@@ -82,13 +88,13 @@ export function beforeTopic(
 ): StudyPaper[] {
   const need = new Map<number, number>();
   for (const { paper, worth } of ofTopic(graph, facts, members, { limit: leaning })) {
-    for (const [older, lean] of leanOn(graph, facts.strength, paper)) {
+    for (const [older, lean] of leanOn(graph, facts, paper)) {
       need.set(older, (need.get(older) ?? 0) + worth * lean);
     }
   }
   const ranked = [...need]
     .filter(([paper]) => isWorthReading(facts, paper) && (members.get(paper) ?? 0) < 1)
-    .map(([paper, lean]) => ({ paper, worth: lean * fame(graph, paper) * ease(facts, paper) }))
+    .map(([paper, lean]) => ({ paper, worth: lean * fame(graph, facts, paper) * ease(facts, paper) }))
     .sort((a, b) => b.worth - a.worth || a.paper - b.paper);
   const best = ranked[0]?.worth ?? 0;
   const strong = ranked.filter(({ worth }, at) => at < fewest || worth >= strongPart * best);
@@ -100,13 +106,15 @@ export function ofTopic(
   graph: CitationGraph,
   facts: PaperFacts,
   members: ReadonlyMap<number, number>,
-  { limit, least = fewest, known = new Set(), systemsOn = () => 0 }: StudyOptions,
+  { limit, least = fewest, known = new Set(), systemsOn = () => 0, listed }: StudyOptions,
 ): StudyPaper[] {
   const all = [...members]
     .filter(([paper]) => isWorthReading(facts, paper))
     .map(([paper, weight]) => ({
       paper,
-      worth: weight * (topicFame(graph, paper) + Math.log2(1 + systemsOn(paper))),
+      worth:
+        weight *
+        (topicFame(graph, facts, paper) + Math.log2(1 + systemsOn(paper)) + (listed?.has(paper) ? listedBonus : 0)),
     }))
     .sort((a, b) => b.worth - a.worth || a.paper - b.paper);
   const ranked = all.filter(({ worth }, at) => at < least || worth >= memberPart * all[0]!.worth);
@@ -157,21 +165,26 @@ function foundationOf(
 }
 
 /** Newer papers had less time to be cited. */
-function topicFame(graph: CitationGraph, paper: number): number {
+function topicFame(graph: CitationGraph, facts: PaperFacts, paper: number): number {
   const decades = Math.max(0, (graph.years[paper]! - 1975) / 10);
-  return Math.log2(2 + timesCited(graph, paper)) + 0.3 * decades;
+  return Math.log2(2 + renown(graph, facts, paper)) + 0.3 * decades;
 }
 
-/** The references that a paper makes most of. */
+/** The references that a paper makes most of. Those known only from citations count while few have been fetched. */
 function nearestSources(graph: CitationGraph, facts: PaperFacts, goal: number): number[] {
-  const references = rowOf(walkRows(graph, 'references', 'lineage'), goal);
-  const ranked = Array.from(references, (paper) => ({ paper, strength: leanStrength(facts.strength, goal, paper) }))
-    .filter(({ paper }) => isWorthReading(facts, paper))
-    .sort((a, b) => b.strength - a.strength || a.paper - b.paper);
-  return ranked
-    .filter(({ strength }) => strength >= ranked[0]!.strength / 2)
-    .slice(0, mostNearest)
-    .map(({ paper }) => paper);
+  const all = [...referenceWeights(graph, facts, goal)].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
+  const readable = all.filter(([paper]) => isWorthReading(facts, paper));
+  const isLabelled = facts.strength.kindsOf(goal).length > 0;
+  const stubs = isLabelled ? [] : all.filter(([paper]) => isCitedPaper(graph, facts, paper));
+  const strong = isLabelled ? readable.filter(([, weight]) => weight >= readable[0]![1] / 2) : readable;
+  return [...strong, ...stubs].slice(0, mostNearest).map(([paper]) => paper);
+}
+
+/** Whether a stub looks like a paper: web pages and products lack a year or authors. */
+function isCitedPaper({ flags, years }: CitationGraph, { authors: { offsets } }: PaperFacts, paper: number): boolean {
+  return (
+    (flags[paper]! & paperFlags.stub) !== 0 && years[paper] !== unknownYear && offsets[paper + 1]! > offsets[paper]!
+  );
 }
 
 function dropNeededByKnown(
@@ -181,8 +194,8 @@ function dropNeededByKnown(
   known: ReadonlySet<number>,
   need: Map<number, number>,
 ): void {
-  const lean = leanOn(graph, facts.strength, goal);
-  const left = leanOn(graph, facts.strength, goal, known);
+  const lean = leanOn(graph, facts, goal);
+  const left = leanOn(graph, facts, goal, known);
   for (const paper of need.keys()) {
     const before = lean.get(paper);
     const isForKnown = before !== undefined && (left.get(paper) ?? 0) < keptNeed * before;
@@ -236,12 +249,12 @@ function withoutRepeats(
 }
 
 /** A paper, and not a book of hundreds of pages. */
-function isWorthReading({ isReadable, notes }: PaperFacts, paper: number): boolean {
-  return isReadable[paper] === 1 && (notes.get(paper)?.pages ?? 0) <= longestRead;
+export function isWorthReading(facts: PaperFacts, paper: number): boolean {
+  return facts.isReadable[paper] === 1 && (pagesOf(facts, paper) ?? 0) <= longestRead;
 }
 
-function fame(graph: CitationGraph, paper: number): number {
-  return Math.sqrt(1 + Math.log2(1 + timesCited(graph, paper)));
+function fame(graph: CitationGraph, facts: PaperFacts, paper: number): number {
+  return Math.sqrt(1 + Math.log2(1 + renown(graph, facts, paper)));
 }
 
 function ease({ notes }: PaperFacts, paper: number): number {

@@ -2,7 +2,7 @@
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { unknownYear } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
-import type { PaperFacts } from '../facts/paper-facts.ts';
+import { type PaperFacts, pagesOf } from '../facts/paper-facts.ts';
 import { likeness } from '../similarity/likeness.ts';
 
 const perLevel = 4;
@@ -97,8 +97,9 @@ const wordsPerPage = 800;
 const usualWords = 9000;
 
 /** Hours to read a paper so that it can be explained, in quarters. */
-export function studyHours({ notes }: Pick<PaperFacts, 'notes'>, paper: number): number {
-  const { words, pages, level = 2 } = notes.get(paper) ?? {};
+export function studyHours(facts: Pick<PaperFacts, 'notes' | 'pages'>, paper: number): number {
+  const { words, level = 2 } = facts.notes.get(paper) ?? {};
+  const pages = pagesOf(facts, paper);
   const length = words ?? (pages === undefined ? usualWords : pages * wordsPerPage);
   return Math.max(0.25, Math.round((4 * length) / wordsPerMinute[level] / 60) / 4);
 }

@@ -1,6 +1,8 @@
 /** Papers whose readers named the papers they come from (`sources`), put into the graph around the surveys by their titles. */
 
+import { collectedFacts, toFacts } from '../../../graph/engine/memory/load-facts.ts';
 import { Descent } from '../../../graph/lineage/descent/descent.ts';
+import { beforePaper, papersBeforeGoal } from '../../../graph/lineage/study/study-choice.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { PlainPaper, TitledGraph } from './benchmark-graph.ts';
 import { mean } from './figures.ts';
@@ -75,4 +77,20 @@ export function findSources(
     return sum / named;
   });
   return { papers: placed.length, precision: mean(precisions) };
+}
+
+/** Returns the share of all named sources that are in their paper's plan; one that is not printed counts as missed. */
+export function planSources(
+  { graph, titles, words, numberOf }: TitledGraph,
+  ids: readonly string[],
+  placed: readonly PlacedSources[],
+): number {
+  const isReadable = Uint8Array.from(titles, (title) => Number(title !== null));
+  const facts = { ...toFacts(graph, collectedFacts(graph, [], [])), titles: words, isReadable };
+  const found = placed.map(({ paper, references, isSource }) => {
+    const plan = beforePaper(graph, facts, numberOf.get(ids[paper]!)!, { limit: papersBeforeGoal });
+    const sources = new Set(references.filter((_, at) => isSource[at]).map((place) => numberOf.get(ids[place]!)));
+    return plan.filter((each) => sources.has(each.paper)).length;
+  });
+  return mean(found) / mean(placed.map(({ named }) => named));
 }

@@ -7,8 +7,8 @@ import { clusterLabels } from '../../../lineage/clusters/cluster-labels.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
 import { completenessOf } from '../../papers/completeness.ts';
+import { listedPapers } from '../../papers/listed-papers.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
-import { listedPapers } from '../field.ts';
 import { dividedGraph, mostCitedOf, mostDivided } from './divided-graph.ts';
 import { subjectNames } from './subject-names.ts';
 import { subjectParts, withPapers } from './subject-parts.ts';
@@ -37,12 +37,7 @@ export async function clustersOf(
   const shown = Array.from(best.sizes.keys()).filter((number) => best.sizes[number]! >= query.smallest);
   const unsure = new Set(between);
   const members = recorded.map((papers, number) => [...papers, ...(query.stubs ? stubs[number]! : [])]);
-  const all = recorded.flat();
-  const termsOf = (number: number) => {
-    if (number === rest) return ['other papers'];
-    const names = subjectNames(facts, recorded[number]!, all);
-    return names.length > 0 ? names : labels[number]!.terms;
-  };
+  const names = subjectNames(facts, recorded, labels, titles);
   const partsOf = new Map(shown.map((number) => [number, subjectParts(loaded, facts, recorded[number]!, titles)]));
   const papers = await NumberedPapers.fetch(
     store,
@@ -57,7 +52,7 @@ export async function clustersOf(
       number,
       size: best.sizes[number]!,
       recorded: everyRecorded[number]!.length,
-      terms: termsOf(number),
+      terms: number === rest ? ['other papers'] : names[number]!,
       parts: withPapers(partsOf.get(number)!, papers),
       keyPapers: labels[number]!.papers.map((paper) => papers.paper(paper)),
       members: papers.ids(members[number]!),

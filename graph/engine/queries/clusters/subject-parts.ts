@@ -61,18 +61,17 @@ export function subjectParts(
   });
   const labels = clusterLabels(graph, partOf, clusterCount, titles, { among: papers });
   const unsure = new Set(between.map((place) => papers[place]!));
-  const parts = Array.from({ length: clusterCount }, (_, part): SubjectPart => {
-    const own = papers.filter((paper) => partOf[paper] === part);
-    const names = subjectNames(facts, own, papers);
-    // Three topics together are no name for a few papers.
-    const isNamed = names.length === 1 || names.length === 2;
-    return {
-      terms: isNamed ? names : labels[part]!.terms,
+  const members = labels.map((_, part) => papers.filter((paper) => partOf[paper] === part));
+  // Three topics together are no name for a few papers.
+  const names = subjectNames(facts, members, labels, titles, 2);
+  const parts = members.map(
+    (own, part): SubjectPart => ({
+      terms: names[part]!,
       papers: own,
       keyPapers: labels[part]!.papers,
       between: own.filter((paper) => unsure.has(paper)),
-    };
-  });
+    }),
+  );
   return { parts, quality: best.quality, seed: best.seed, agreement: meanAri };
 }
 

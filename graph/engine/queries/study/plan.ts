@@ -9,7 +9,13 @@ import { rowOf, walkRows } from '../../../lineage/arrays/walk-rows.ts';
 import { findName } from '../../../lineage/facts/name-index.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { planTree } from '../../../lineage/study/plan-tree.ts';
-import { beforePaper, ofTopic, type StudyOptions, type StudyPaper } from '../../../lineage/study/study-choice.ts';
+import {
+  beforePaper,
+  ofTopic,
+  papersBeforeGoal,
+  type StudyOptions,
+  type StudyPaper,
+} from '../../../lineage/study/study-choice.ts';
 import { isNeeded, studyHours, studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
 import { affordable, type StudyTime, studyWeeks } from '../../../lineage/study/study-weeks.ts';
 import { labelOf } from '../../../model/paper-label.ts';
@@ -20,6 +26,7 @@ import { papersIfThere } from '../../names/find-papers.ts';
 import { systemsByPaper } from '../../names/known-systems.ts';
 import { subjectPapers } from '../../names/topic-papers.ts';
 import { completenessOf } from '../../papers/completeness.ts';
+import { listedPapers } from '../../papers/listed-papers.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { companionsOf } from '../paper.ts';
 import { PlanOrigins } from './plan-origins.ts';
@@ -46,7 +53,7 @@ export interface PlanHelp {
 
 /** Papers of a plan, the goal not counted. */
 const planned = {
-  beforePaper: { limit: 8 },
+  beforePaper: { limit: papersBeforeGoal },
   ofTopic: { limit: 9, least: 7 },
   ofWords: { limit: 7 },
 } as const;
@@ -68,9 +75,10 @@ export async function planFor(
   const goal = members.size === 1 ? [...members.keys()][0]! : null;
   const counts = systemsByPaper(systems);
   const systemsOn = (paper: number): number => counts.get(graph.ids.at(paper)) ?? 0;
+  const listed = await listedPapers(store, loaded);
   const choose = (options: StudyOptions) =>
     goal === null ? ofTopic(graph, facts, members, options) : beforePaper(graph, facts, goal, options);
-  const choice = chooseWith(choose, { ...sizeOf(facts, query.of, goal), known, systemsOn }, query.more ?? 0);
+  const choice = chooseWith(choose, { ...sizeOf(facts, query.of, goal), known, systemsOn, listed }, query.more ?? 0);
   const kept = goal === null ? [] : [goal];
   const hoursOf = (paper: number): number => studyHours(facts, paper);
   const time = timeOf(query);
@@ -100,7 +108,7 @@ export async function planFor(
     ...origins.of(paper),
     companions: await companionsOf(store, papers.id(paper)),
   });
-  const titles = stageTitles(facts, stages, graph, questions);
+  const titles = stageTitles({ ...facts, titleOf: (paper) => papers.paper(paper).title }, stages, graph, questions);
   const shown = stages.map((stage, at) => ({ title: titles[at]!, papers: stage }));
   if (goal !== null) shown.push({ title: labelOf(papers.paper(goal)), papers: [goal] });
   return {

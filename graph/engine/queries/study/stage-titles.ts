@@ -2,21 +2,58 @@
 
 import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
 import { unknownYear } from '../../../lineage/arrays/citation-graph.ts';
+import { titlePhrases } from '../../../lineage/clusters/title-phrases.ts';
 import { namesOfPaper } from '../../../lineage/facts/name-index.ts';
-import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
+import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 
 /** What a stage on a topic answers, by topic: the second question is for a second stage on the same. */
 export type TopicQuestions = Readonly<Record<string, readonly string[]>>;
+
+interface StageFacts extends Pick<PaperFacts, 'topics' | 'notes'> {
+  readonly titleOf: (paper: number) => string;
+}
+
+/** Returns a different title for each stage: from a curator's topics if the papers have them, else from their titles. */
+export function stageTitles(
+  facts: StageFacts,
+  stages: readonly (readonly number[])[],
+  graph: CitationGraph,
+  questions: TopicQuestions = {},
+): string[] {
+  const main = mostFrequent(stages.flat(), (paper) => namesOfPaper(facts.topics, paper).slice(0, 1));
+  const titles =
+    areCurated(facts, stages.flat()) || Object.hasOwn(questions, main ?? '')
+      ? byTopics(facts, stages, graph, questions)
+      : byPhrases(facts, stages, graph);
+  return titles.map((title, at) => {
+    const earlier = titles.slice(0, at).filter((other) => other === title).length;
+    return earlier === 0 ? title : `${title}, part ${earlier + 1}`;
+  });
+}
+
+/** Uses a phrase that only this stage's titles share, else its place in the plan. Among few titles, single words match by chance. */
+function byPhrases({ titleOf }: StageFacts, stages: readonly (readonly number[])[], graph: CitationGraph): string[] {
+  const phrases = titlePhrases(
+    stages.map((stage) => stage.map(titleOf)),
+    { limit: 3, minTitles: 2, minShare: 0.4 },
+  );
+  return stages.map((stage, at) => {
+    const phrase = phrases[at]!.find((term) => /[ \p{Lu}]/u.test(term));
+    if (phrase !== undefined) return capitalized(phrase);
+    const place = at === 0 ? 'Foundations' : at === stages.length - 1 ? 'Later work' : 'Next steps';
+    return `${stages.length === 1 ? 'Key papers' : place}, ${yearsOf(graph, stage).toLowerCase()}`;
+  });
+}
 
 /**
  * Where most papers of a stage are on one topic, which is that of the whole plan if it has one, its name is a question that such papers
  * answer; once these are used up, what is newer. Else the topics that cover most of its papers. Without topics: the years.
  */
-export function stageTitles(
+function byTopics(
   facts: Pick<PaperFacts, 'topics'>,
   stages: readonly (readonly number[])[],
   graph: CitationGraph,
-  questions: TopicQuestions = {},
+  questions: TopicQuestions,
 ): string[] {
   const topicsOf = (paper: number): readonly string[] => namesOfPaper(facts.topics, paper);
   const all = stages.flat();
@@ -57,6 +94,7 @@ function yearsOf({ years }: CitationGraph, stage: readonly number[]): string {
   return first === last ? String(first) : `${first} to ${last}`;
 }
 
-function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
+/** Leaves words such as "mRNA" alone. */
+export function capitalized(text: string): string {
+  return text.replace(/^\p{Ll}(?!\p{L}*\p{Lu})/u, (letter) => letter.toUpperCase());
 }

@@ -10,7 +10,8 @@ function titlesOf(...stages: readonly (readonly (readonly string[])[])[]): strin
   const { graph } = draw({ papers, citations: [] });
   let next = 0;
   const numbered = stages.map((stage) => stage.map(() => next++));
-  return stageTitles({ topics: nameIndexOf(topics) }, numbered, graph, questions);
+  const notes = new Map(topics.map((_, at) => [at, { level: 2 }]));
+  return stageTitles({ topics: nameIndexOf(topics), notes }, numbered, graph, questions);
 }
 
 describe('the title of a stage', () => {

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { clusterLabels, termsOf } from '../../../../graph/lineage/clusters/cluster-labels.ts';
+import { clusterLabels } from '../../../../graph/lineage/clusters/cluster-labels.ts';
+import { termsOf as runsOf } from '../../../../graph/lineage/clusters/title-phrases.ts';
 import { draw } from '../../../support/graphs.ts';
+
+const termsOf = (text) => runsOf(text).map(({ spelling }) => spelling);
 
 /** Clusters of titles; each paper cites the first of its cluster. */
 function label(clusters: readonly (readonly string[])[], titlesOnly = true) {

@@ -56,6 +56,8 @@ function factsOf(
     notes: new Map(Object.entries(notes).map(([id, each]) => [at(id), each])),
     topics: nameIndexOf([...graph.ids].map((id) => notes[id]?.topics ?? [])),
     strength,
+    worldwide: new Uint32Array(graph.paperCount),
+    pages: new Uint16Array(graph.paperCount),
     isReadable: Uint8Array.from(graph.ids, (id) => (id === 'web' ? 0 : 1)),
   };
 }
@@ -147,7 +149,7 @@ describe('what is read beside a paper that does not cite it', () => {
       papers: { theorem: 2002, sibling: 2006, goal: 2007, ...Object.fromEntries(citers.map((id) => [id, 2010])) },
       citations: citers.flatMap((id) => ['theorem', 'sibling', 'goal'].map((cited) => [id, cited] as const)),
     });
-    const need = readingNeed(graph, new CitationStrength(graph), numberOf(graph, 'goal'));
+    const need = readingNeed(graph, factsOf(graph, {}, new CitationStrength(graph)), numberOf(graph, 'goal'));
     expect(need.get(numberOf(graph, 'theorem'))).toBeGreaterThan(2 * need.get(numberOf(graph, 'sibling'))!);
   });
 });
@@ -162,7 +164,7 @@ describe('a paper that the goal only compares itself with', () => {
   for (const id of ['old', 'rival']) strength.set(at('goal'), at(id), { mentions: 3, how: 'compares' });
 
   it('is not needed when it is of the same time', () => {
-    const need = readingNeed(graph, strength, at('goal'));
+    const need = readingNeed(graph, factsOf(graph, {}, strength), at('goal'));
     expect(['old', 'rival', 'root'].filter((id) => need.has(at(id)))).toEqual(['old', 'root']);
   });
 
@@ -225,7 +227,7 @@ describe('the time of a plan', () => {
       [0, { words: 6600, level: 1 }],
       [1, { words: 6000, level: 3 }],
     ]);
-    expect([studyHours({ notes }, 0), studyHours({ notes }, 1)]).toEqual([1, 2]);
+    expect([studyHours({ pages: [], notes }, 0), studyHours({ pages: [], notes }, 1)]).toEqual([1, 2]);
   });
 
   it('keeps the goal, and goes to what is worth most for its hours', () => {
