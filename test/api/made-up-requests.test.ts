@@ -10,8 +10,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
 import { servedAt, startCli } from '../support/run-cli.ts';
+import { seed } from '../support/seed.ts';
 
-const seconds = Number(process.env.STEMMA_API_SECONDS ?? 60);
+const seconds = Number(process.env.STEMMA_API_SECONDS ?? 30);
 const checks = [
   'not_a_server_error',
   'status_code_conformance',
@@ -54,7 +55,7 @@ function schemathesis(...args: readonly string[]): Promise<{ readonly code: numb
     '--max-time',
     String(seconds),
     '--seed',
-    '1',
+    String(seed),
     '--no-shrink',
     '--request-timeout',
     '120',

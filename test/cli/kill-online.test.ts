@@ -11,9 +11,11 @@ import { openSqliteStore } from '../../graph/store/sqlite/sqlite-store.ts';
 import { openLibrary } from '../../ingest/library/open-library.ts';
 import { generatedCorpus } from '../standin/corpus/generated.ts';
 import type { LogEntry } from '../standin/http/messages.ts';
+import { chanceOf } from '../standin/seeded.ts';
 import { type Standin, startStandin } from '../standin/start-standin.ts';
 import { contentsOf } from '../support/library-contents.ts';
 import { runCli, startCli } from '../support/run-cli.ts';
+import { seed } from '../support/seed.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
 const rounds = Number(process.env.STEMMA_KILL_ROUNDS ?? 1);
@@ -89,7 +91,7 @@ describe('an ingest over the network that is killed', () => {
         const home = await newHome();
         const child = startCli(command, { home, env: environment(standin) });
         const closed = once(child, 'close');
-        await Promise.race([closed, wait(duration * ((round + Math.random()) / rounds))]);
+        await Promise.race([closed, wait(duration * ((round + chanceOf(seed, round)) / rounds))]);
         const finished = new Set(standin.log.filter(answered).map(question));
         await Promise.race([closed, wait(takenInAfter)]);
         child.kill('SIGKILL');

@@ -1,6 +1,6 @@
 /**
  * A server, posted lists, decisions and other commands, with SIGTERM and `kill -9` at random moments: whatever was answered
- * is there afterwards, and the file is whole. `STEMMA_KILL_ROUNDS` sets how often, `STEMMA_KILL_SEED` repeats a run.
+ * is there afterwards, and the file is whole. `STEMMA_KILL_ROUNDS` sets how often.
  */
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,10 +11,10 @@ import { describe, expect, it } from 'vitest';
 import { Connection } from '../../graph/sqlite/connection.ts';
 import { chanceOf } from '../standin/seeded.ts';
 import { runCli, servedAt, startCli } from '../support/run-cli.ts';
+import { seed } from '../support/seed.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
-const rounds = Number(process.env.STEMMA_KILL_ROUNDS ?? 1);
-const seed = Number(process.env.STEMMA_KILL_SEED ?? Date.now() % 1_000_000);
+const rounds = Number(process.env.STEMMA_KILL_ROUNDS ?? 3);
 const stepsInRound = 8;
 const names = ['C++', 'C#', 'Papers of 2023', 'Papers of 2024'];
 

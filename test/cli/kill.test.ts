@@ -2,10 +2,12 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
+import { chanceOf } from '../standin/seeded.ts';
 import { runCli, startCli } from '../support/run-cli.ts';
+import { seed } from '../support/seed.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
-const rounds = Number(process.env.STEMMA_KILL_ROUNDS ?? 1);
+const rounds = Number(process.env.STEMMA_KILL_ROUNDS ?? 2);
 
 async function exportOf(home: string): Promise<{ digest: string; stats: object }> {
   const exported = await runCli(['export', '--all', '--format', 'csl-json'], { home });
@@ -28,7 +30,7 @@ describe('an ingest that is killed', () => {
       const child = startCli(['ingest', '--bundled'], { home });
       const closed = once(child, 'close');
       // Moments are spread over the whole run, most of them over its last part, where the store is written.
-      const moment = duration * Math.sqrt((round + Math.random()) / rounds);
+      const moment = duration * Math.sqrt((round + chanceOf(seed, round)) / rounds);
       const timer = setTimeout(() => child.kill('SIGKILL'), moment);
       await closed;
       clearTimeout(timer);

@@ -1,6 +1,6 @@
 /**
  * Runs every command that the documentation shows, and compares what it prints. After a change of the answers,
- * `STEMMA_WRITE_DOCS=1 STEMMA_KILL_ROUNDS=1 npx vitest run test/docs` writes the new ones into the pages: read them.
+ * `STEMMA_WRITE_DOCS=1 npx vitest run test/docs` writes the new ones into the pages: read them.
  */
 import { execFile } from 'node:child_process';
 import { chmod, copyFile, cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';

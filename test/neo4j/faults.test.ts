@@ -1,6 +1,6 @@
 /**
  * Ingests are killed, and the Neo4j server is cut off or killed, at random moments, while a second machine serves the same graph:
- * nothing that was confirmed is lost, and in the end the graph is the library's. `STEMMA_FAULT_ROUNDS` sets how often, `STEMMA_STRIKE_SEED`
+ * nothing that was confirmed is lost, and in the end the graph is the library's. `STEMMA_FAULT_ROUNDS` sets how often, `STEMMA_TEST_SEED`
  * strikes at the same moments again.
  */
 import { once } from 'node:events';
@@ -11,11 +11,11 @@ import { expect, it } from 'vitest';
 import { chanceOf } from '../standin/seeded.ts';
 import { type Neo4jServer, startNeo4j } from '../support/neo4j-server.ts';
 import { runCli, servedAt, startCli } from '../support/run-cli.ts';
+import { seed } from '../support/seed.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 import { Wire } from '../support/wire.ts';
 
 const rounds = Number(process.env.STEMMA_FAULT_ROUNDS ?? 3);
-const seed = Number(process.env.STEMMA_STRIKE_SEED ?? Date.now() % 1_000_000);
 const elsewhere = process.env.STEMMA_TEST_NEO4J_URL !== undefined;
 
 /** Lists whose papers cite each other, so that each changes the works of those before. */

@@ -7,6 +7,8 @@ import ts from 'typescript';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Connection } from '../../../../graph/sqlite/connection.ts';
 import { openSqliteStore } from '../../../../graph/store/sqlite/sqlite-store.ts';
+import { chanceOf } from '../../../standin/seeded.ts';
+import { seed } from '../../../support/seed.ts';
 import { batchPapers } from './crash-batch.ts';
 
 const root = resolve(import.meta.dirname, '../../../..');
@@ -64,7 +66,10 @@ it('loses no acknowledged batch and keeps no part of another when the writer is 
   const path = join(folder, 'graph.db');
   let stored = 0;
   for (let round = 0; round < 5; round++) {
-    const moment = { acknowledged: 3 + Math.floor(Math.random() * 20), delay: Math.random() * 40 };
+    const moment = {
+      acknowledged: 3 + Math.floor(chanceOf(seed, round) * 20),
+      delay: chanceOf(seed, round, 'delay') * 40,
+    };
     const acknowledged = (await writeAndKill(path, stored, moment)) + 1;
     expect(acknowledged).toBeGreaterThan(stored);
     const store = await openSqliteStore({ path });
