@@ -3,6 +3,7 @@
  */
 import { decodeHTML } from 'entities';
 import { foldLetters } from '../graph/model/folding.ts';
+import { toScript } from '../graph/model/tex-math.ts';
 import { type Genre, type Undecorated, withoutMarks } from './title-decorations.ts';
 
 /** What publishers add to a title without making it another work. Longest first. */
@@ -100,7 +101,26 @@ function wordsOf(text: string): string {
 // What was put into title case with its entities: "Google&Rsquo;s".
 const miscapitalized = /&(?:[RL][sd]quo|[NM]dash|Amp|Quot|Nbsp|Apos);/g;
 
-/** Text without tags and with entities resolved; twice-encoded ones (`&amp;amp;`) too. Text inside tags stays. */
+/** Text to show, on one line: like `withoutMarkup`, but `CO<sub>2</sub>` is "CO₂" and `List<T>` keeps its `<T>`. */
+export function withoutFormatting(text: string): string {
+  const decoded = () => decodeHTML(decodeHTML(text.replace(miscapitalized, (entity) => entity.toLowerCase())));
+  return (/[<&]/.test(text) ? withoutTags(decoded()) : text).replace(/\s+/g, ' ').trim();
+}
+
+/** A word in angle brackets is a tag if it is closed, has attributes or a namespace, or is often left open. */
+function withoutTags(text: string): string {
+  const closed = new Set(text.toLowerCase().match(/(?<=<\/)[\w.-]+/g));
+  return text
+    .replace(
+      /<(sub|inf|sup)>([^<]*)<\/\1>/gi,
+      (_, tag, inner) => toScript(/sup/i.test(tag) ? '^' : '_', inner) ?? inner,
+    )
+    .replace(/<\/?([a-z][\w:.-]*)(?:\s[^<>]*)?\/?>/gi, (tag, name) =>
+      closed.has(name.toLowerCase()) || /^<\/|\/>|=["']|^<\w+:\w|^<(?:br|hr|p|i|b|em|li)>/.test(tag) ? '' : tag,
+    );
+}
+
+/** Text to compare: without tags and with entities resolved; twice-encoded ones (`&amp;amp;`) too. Text inside tags stays. */
 export function withoutMarkup(text: string): string {
   if (!/[<&]/.test(text)) return text;
   const once = text

@@ -4,8 +4,9 @@
  */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { type CslName, others } from '../names/name-parts.ts';
-import { type CslItem, furtherOf, publishedWhole } from './csl.ts';
-import { plainLine, toLatex, toLatexTitle } from './latex.ts';
+import { type CslItem, publishedWhole } from './csl.ts';
+import { plainLine, toLatex } from './latex.ts';
+import { toLatexTitle } from './latex-title.ts';
 
 export type BibtexDialect = 'bibtex' | 'biblatex';
 
@@ -59,7 +60,7 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
   const [type, venue] = formOf(paper.type, item, dialect);
   // Where the publisher stands beside it already.
   const venueField = venue === 'publisher' && item['container-title'] !== undefined ? 'booktitle' : venue;
-  const { note, ...further } = furtherOf(paper);
+  const { note, ...further } = paper.print?.more ?? {};
   const notes = [note, paper.retracted === true ? 'Retracted' : undefined].filter((part) => part !== undefined);
   const known: readonly (readonly [string, string | undefined])[] = [
     ...wordFields(paper, item, venueField),
@@ -74,7 +75,7 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
   const lines = fields.flatMap(([name, value]) => {
     if (value === undefined || value === '') return [];
     // The name of a month is a macro, which styles print in their own way.
-    return [`  ${name} = ${months.includes(value) ? value : `{${value}}`},\n`];
+    return [`  ${name} = ${name === 'month' && months.includes(value) ? value : `{${value}}`},\n`];
   });
   return `@${type}{${item.id},\n${lines.join('')}}\n`;
 }
@@ -102,11 +103,11 @@ function formOf(type: PaperType, item: CslItem, dialect: BibtexDialect): Form {
 }
 
 function wordFields(
-  { shortNames }: StoredPaper,
+  { shortNames, print }: StoredPaper,
   item: CslItem,
   venueField: string,
 ): (readonly [string, string | undefined])[] {
-  const names = new Set(shortNames.map((name) => plainLine(name).toLowerCase()));
+  const names = [...shortNames.filter((name) => /^\p{Lu}\p{L}+$/u.test(name)), ...(print?.properNames ?? [])];
   const publisher = inOnePiece(item.publisher);
   const isVenue = publishedWhole.has(item.type) && item['container-title'] === undefined;
   return [
@@ -160,9 +161,11 @@ function printName(name: CslName): string {
   if (name === others) return 'others';
   const { family = '', given, suffix, literal, 'non-dropping-particle': particle } = name;
   if (literal !== undefined) return `{${toLatex(literal)}}`;
-  const isSplit = /\sand\s|(?:^|\s)\p{Ll}/u.test(family);
+  const isSplit = given === undefined || /,|\sand\s|(?:^|\s)\p{Ll}/u.test(family);
+  // BibTeX would abbreviate "A.B." to "A.".
+  const first = inOnePiece(given?.replace(/\.(?=\p{Lu})/gu, '. '))?.replaceAll(',', '{,}');
   const last = isSplit ? `{${toLatex(family)}}` : toLatex(family);
-  return [particle === undefined ? last : `${toLatex(particle)} ${last}`, latex(suffix), latex(given)]
+  return [particle === undefined ? last : `${toLatex(particle)} ${last}`, latex(suffix), first]
     .filter((part) => part !== undefined)
     .join(', ');
 }

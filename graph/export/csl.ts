@@ -1,7 +1,8 @@
 /** A stored paper as a CSL item (citation style language, data schema 1.0.2): what reference managers and pandoc read. */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { cslFields } from '../model/further-fields.ts';
-import { type CslName, isUnnamed, others, parseNames } from '../names/name-parts.ts';
+import type { Author } from '../model/paper.ts';
+import { type CslName, hasUnnamed, others, toCslNames, toEditor } from '../names/name-parts.ts';
 import { plainLine } from './latex.ts';
 
 export interface CslItem {
@@ -66,8 +67,11 @@ export function toCsl(paper: StoredPaper, key: string): CslItem {
     id: key,
     'citation-key': key,
     type: paper.type,
-    ...people('author', authorsOf(paper)),
-    ...people('editor', editors),
+    ...people(
+      'author',
+      paper.authors.filter(({ isEditor }) => isEditor !== true),
+    ),
+    ...people('editor', editors.map(toEditor)),
     ...(paper.year === null ? {} : { issued: { 'date-parts': [dateParts(paper.publishedOn, paper.year)] } }),
     ...Object.fromEntries(known),
   };
@@ -79,12 +83,6 @@ export function furtherOf({ print, notes }: StoredPaper): Readonly<Record<string
   return { ...(topics === '' ? {} : { keywords: topics }), ...print?.more };
 }
 
-/** Without the editors who stand there for a work that names no author. */
-function authorsOf({ authors }: StoredPaper): string[] {
-  const own = authors.filter(({ isEditor }) => isEditor !== true);
-  return [...own.map(({ name }) => name), ...(own.at(-1)?.andOthers === true ? ['others'] : [])];
-}
-
 function placeOfVenue({ type, venue, print }: StoredPaper): { [field: string]: string | null | undefined } {
   const publisher = print?.publisher;
   if (!publishedWhole.has(type)) return { 'container-title': venue, publisher };
@@ -92,10 +90,11 @@ function placeOfVenue({ type, venue, print }: StoredPaper): { [field: string]: s
   return isNamedTwice ? { publisher: publisher ?? venue } : { 'container-title': venue, publisher };
 }
 
-function people(field: 'author' | 'editor', printed: readonly string[]): { [field: string]: CslName[] } {
-  const names = parseNames(printed.map((name) => ({ name: plainLine(name) })));
-  const isCut = isUnnamed(printed.at(-1) ?? '');
-  return names.length === 0 ? {} : { [field]: isCut ? [...names, others] : names };
+function people(field: 'author' | 'editor', authors: readonly Author[]): { [field: string]: CslName[] } {
+  const names = toCslNames(
+    authors.map((one) => ({ ...one, name: plainLine(one.name), ...(one.family && { family: plainLine(one.family) }) })),
+  );
+  return names.length === 0 ? {} : { [field]: hasUnnamed(authors) ? [...names, others] : names };
 }
 
 /** `[1998, 5]` of "1998-05"; the year alone when the date is of another year (a later version's) or odd. */

@@ -1,11 +1,12 @@
 /**
- * Text as LaTeX that reads back as the same text. What TeX gives a meaning to is escaped, Latin letters with accents and
- * single Greek letters become commands, so that classic BibTeX sorts and prints them; everything else (Greek words,
- * Chinese, emoji, rarer symbols) stays as UTF-8, since no command for it is known everywhere. Nothing is dropped.
+ * Text as LaTeX that pdflatex prints without packages. TeX's special characters are escaped; accents, symbols and single Greek
+ * letters become commands; formulas stay formulas. Words in other scripts stay UTF-8, since no command is known everywhere.
  */
+import { mathFunctions, mathSymbols, scriptChars, splitFormulas } from '../model/tex-math.ts';
 
 // Commands end in {} so that a following letter or space stays text. Braces by name: BibTeX counts even escaped ones.
 const commands: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(mathSymbols.toReversed().map(([command, char]) => [char, `$\\${command}$`])),
   '\\': '\\textbackslash{}',
   '{': '\\textbraceleft{}',
   '}': '\\textbraceright{}',
@@ -25,6 +26,19 @@ const commands: Readonly<Record<string, string>> = {
   '—': '---',
   '“': '``',
   '”': "''",
+  '‐': '-',
+  '‑': '-',
+  '‒': '--',
+  '―': '---',
+  '−': '$-$',
+  '⁄': '/',
+  ʼ: "'",
+  '′': "$'$",
+  '″': "$''$",
+  '∆': '$\\Delta$',
+  '⋅': '$\\cdot$',
+  '⩽': '$\\leq$',
+  '⩾': '$\\geq$',
   ß: '{\\ss}',
   æ: '{\\ae}',
   Æ: '{\\AE}',
@@ -53,19 +67,12 @@ const accents: Readonly<Record<string, string>> = {
   '\u0328': 'k',
 };
 
-const greek: Readonly<Record<string, string>> = Object.fromEntries(
-  [
-    'α alpha β beta γ gamma δ delta ε varepsilon ζ zeta η eta θ theta ι iota κ kappa λ lambda μ mu ν nu ξ xi π pi ρ rho',
-    'σ sigma ς varsigma τ tau υ upsilon φ varphi χ chi ψ psi ω omega',
-    'Γ Gamma Δ Delta Θ Theta Λ Lambda Ξ Xi Π Pi Σ Sigma Φ Phi Ψ Psi Ω Omega',
-  ]
-    .join(' ')
-    .split(' ')
-    .flatMap((word, at, words) => (at % 2 === 0 ? [[word, `$\\${words[at + 1]}$`]] : [])),
-);
+/** Runs of characters that pdflatex cannot print as UTF-8, even with the font encoding T1. */
+export const beyondPdflatex = /[^\t-~¡-ĥĨ-ķĹ-ľŁ-ňŊ-ťŨ-žȘ-ț‐-—‘-‚“-„†-•…‰‹›€™]+/gu;
 
 /** One line, composed letters, without control characters: the form in which text is exported in every format. */
 export function plainLine(text: string): string {
+  if (!/[^ -~]| {2}/.test(text)) return text.trim();
   return text
     .normalize('NFC')
     .replace(/[\p{Cc}\p{Co}\p{Cs}\p{Zl}\p{Zp}]+/gu, ' ')
@@ -75,48 +82,78 @@ export function plainLine(text: string): string {
 
 /** The text as LaTeX, to stand between the braces of a BibTeX field. */
 export function toLatex(text: string): string {
+  if (!/[^a-zA-Z\d .,:;()/]/.test(text)) return text;
+  return splitFormulas(text)
+    .map((part, at) => (at % 2 === 0 ? escaped(part) : formula(part)))
+    .join('');
+}
+
+// A Greek letter by itself is a symbol; a word of them is Greek, and stays together.
+const piece = new RegExp(
+  String.raw`\p{Script=Greek}[\p{Script=Greek}\p{M}]{2,}|[${scriptChars._}]+|[${scriptChars['^']}]+|[a-zA-Zı]\p{M}+|.`,
+  'gsu',
+);
+
+function escaped(text: string): string {
   let latex = '';
-  for (const char of text.match(/[\p{Script=Greek}\p{M}]{3,}|./gsu) ?? []) {
-    // A Greek letter by itself is a symbol; a word of them is Greek, and stays together as UTF-8.
-    const piece = commands[char] ?? greek[char] ?? accented(char) ?? char;
-    // Two hyphens, apostrophes or backquotes in a row read back as one sign.
-    if (latex !== '' && "-'`".includes(piece[0]!) && latex.endsWith(piece[0]!)) latex += '{}';
-    latex += piece;
+  let last = '';
+  for (const chars of text.replace(/[\u00ad\u200b\u2060\ufeff]/g, '').match(piece) ?? []) {
+    const next = commands[chars] ?? (/^[ -~]$/.test(chars) ? chars : special(chars));
+    // Two hyphens, apostrophes, backquotes or dollar signs in a row read as one sign.
+    if ("-'`$".includes(next[0]!) && last.endsWith(next[0]!)) latex += '{}';
+    latex += next;
+    last = next;
   }
   return latex;
 }
 
-function accented(char: string): string | undefined {
-  if (char <= '\u007f') return undefined;
-  const [letter, mark, ...more] = char.normalize('NFD');
-  if (letter === undefined || mark === undefined || more.length > 0 || !/^[A-Za-z]$/.test(letter)) return undefined;
-  const accent = accents[mark];
-  if (accent === undefined) return undefined;
-  return /[a-zA-Z]/.test(accent) ? `{\\${accent} ${letter}}` : `{\\${accent}${letter}}`;
+function special(chars: string): string {
+  const plain = chars.normalize('NFKC');
+  for (const [kind, all] of Object.entries(scriptChars))
+    if (all.includes(chars[0]!)) return `$${kind}{${plain.replaceAll('−', '-')}}$`;
+  const [letter, ...marks] = chars.replace(/^ı(?=.)/, 'i').normalize('NFD');
+  if (/[a-z]/i.test(letter!) && marks.length > 0 && marks.every((mark) => mark in accents))
+    return marks.reduce((inner, mark) => `{\\${accents[mark]!.replace(/\w/, '$& ')}${inner}}`, letter!);
+  // Ligatures, narrow spaces, Roman numerals and mathematical alphabets.
+  const hasPlainForm =
+    plain !== chars && chars.search(beyondPdflatex) >= 0 && !/[\u3000-\ud7ff\uff00-\uffef]/.test(chars);
+  return hasPlainForm ? escaped(plain) : chars;
 }
 
-/**
- * A title as LaTeX with its capitals kept from styles that print titles in lower case: every word with a capital is
- * braced, except an ordinary first word, which such styles leave alone.
- * @param names words that are names in themselves ("Raft"), braced even at the beginning
- */
-export function toLatexTitle(title: string, names: ReadonlySet<string> = new Set()): string {
-  let sentenceStart = true;
-  return title
-    .split(/(\s+)/)
-    .map((piece, at) => {
-      if (at % 2 === 1 || piece === '') return toLatex(piece);
-      const isFirst = sentenceStart;
-      sentenceStart = piece.endsWith(':');
-      return braceCapitals(piece, isFirst, names);
-    })
-    .join('');
+const withArgument =
+  `frac sqrt hat widehat bar overline underline tilde widetilde vec dot ddot check mbox emph textrm textit textbf
+  textsf texttt textsc mathrm mathit mathbf mathsf mathtt mathcal pmod`.split(/\s+/);
+const known = new Set([
+  ...mathSymbols.map(([command]) => command),
+  ...mathFunctions,
+  ...withArgument,
+  ...'ldots dots quad over choose bmod not dagger backslash lbrace rbrace cal rm bf it'.split(' '),
+]);
+/** Commands of packages, which a document may not load. */
+const substitutes = new Map(
+  Object.entries({
+    ...{ text: '\\textrm', operatorname: '\\mathrm', dfrac: '\\frac', tfrac: '\\frac', mathscr: '\\mathcal' },
+    ...{ mathbb: '\\mathbf', mathfrak: '\\mathbf', boldsymbol: '\\mathbf', bm: '\\mathbf', varvec: '\\mathbf' },
+    ...{ leqslant: '\\leq', geqslant: '\\geq', lt: '<', gt: '>', left: '', right: '', ensuremath: '' },
+  }),
+);
+const malformed = new RegExp(
+  String.raw`\\(?![a-zA-Z,;:! %&#_|])|(?<!\\)[%&#]|(?:[_^]|\\(?:${withArgument.join('|')}))\s*(?:$|[}_^])|([_^])(?:\w|\{[^{}]*\})\1`,
+);
+
+/** Only known commands are written: an unknown one would stop LaTeX or run in the user's document. A broken formula is text. */
+function formula(tex: string): string {
+  const safe = tex
+    .replaceAll('\\{', '\\lbrace ')
+    .replaceAll('\\}', '\\rbrace ')
+    .replace(/\\([a-zA-Z]+)/g, (all, name) =>
+      known.has(name) ? all : (substitutes.get(name) ?? `{\\mathrm{${name}}}`),
+    );
+  if (malformed.test(safe) || !isBalanced(safe)) return escaped(`$${tex}$`);
+  return `$${safe.replace(/[^ -~]/gu, (char) => /^\$(.*)\$$/.exec(escaped(char))?.[1]?.concat(' ') ?? `\\mbox{${escaped(char)}}`)}$`;
 }
 
-function braceCapitals(word: string, isFirst: boolean, names: ReadonlySet<string>): string {
-  const [, lead, core, tail] = /^([^\p{L}\p{N}]*)(.*?)([^\p{L}\p{N}]*)$/su.exec(word) ?? ['', '', word, ''];
-  const ordinaryFirst = isFirst && /^\p{Lu}[^\p{Lu}]*$/u.test(core!) && !names.has(core!.toLowerCase());
-  const braced = core !== '' && /\p{Lu}/u.test(core!) && !ordinaryFirst;
-  const latex = toLatex(core!);
-  return toLatex(lead!) + (braced ? `{${latex}}` : latex) + toLatex(tail!);
+function isBalanced(tex: string): boolean {
+  const rest = tex.replace(/\{[^{}]*\}/g, '');
+  return rest === tex ? !/[{}]/.test(tex) : isBalanced(rest);
 }

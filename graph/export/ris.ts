@@ -1,7 +1,7 @@
 /** RIS, which EndNote, Mendeley and most libraries' catalogues read: one tag a line, names with the family name first. */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { keywordsIn, risFields } from '../model/further-fields.ts';
-import type { CslName } from '../names/name-parts.ts';
+import { type CslName, parseName } from '../names/name-parts.ts';
 import { type CslItem, furtherOf } from './csl.ts';
 import { plainLine } from './latex.ts';
 
@@ -61,8 +61,9 @@ function printRecord(paper: StoredPaper, item: CslItem): string {
   return [...lines, 'ER  - ', ''].map((line) => `${line}\r\n`).join('');
 }
 
-/** "Renesse, Robbert van, Jr."; a body of people as it is. */
+/** "Renesse, Robbert van, Jr."; an organization that looks like a person ends in a comma, as EndNote expects. */
 function invertedName({ family, given, suffix, literal, 'non-dropping-particle': particle }: CslName): string {
+  if (literal !== undefined && parseName(literal)?.family !== undefined) return `${literal},`;
   const last = [particle, family ?? literal].filter((part) => part !== undefined).join(' ');
   return [last, given, suffix].filter((part) => part !== undefined).join(', ');
 }

@@ -68,11 +68,13 @@ export interface PrintDetails {
   readonly place?: string;
   readonly series?: string;
   readonly edition?: string;
-  /** Of the book or proceedings, given name first; "others" at the end stands for those who are not named. */
+  /** Of the book or proceedings, as `editorName` writes them; "others" at the end stands for those who are not named. */
   readonly editors?: readonly string[];
   readonly isbn?: string;
   /** What kind of thesis or report it is: "Master's thesis". */
   readonly genre?: string;
+  /** Words of the title that are names although its case does not show it, such as those that a BibTeX file braces. */
+  readonly properNames?: readonly string[];
   /** What else a bibliography says, by biblatex's names: `keywords`, `note`, `annotation`, `issn`, `chapter` … */
   readonly more?: Readonly<Record<string, string>>;
 }

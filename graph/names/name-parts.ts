@@ -17,6 +17,8 @@ export interface CslName {
 export const others: CslName = { literal: 'others' };
 
 const initialsLast = /^([^,.]{1,60}\p{Ll}) ((?:\p{Lu}\.?[ -]?){1,3})$/u;
+/** Suffixes, and family names in capitals: "Wei LI". */
+const noInitials = /^(?:II|III|IV|[LQ]I|[DFGHLSWXY]U|YE|NG|[A-Z][AEIOU][AEIOUNM]|ZHU|CHO|SHI)$/;
 const suffixPattern = /^(?:jr|sr|ii|iii|iv)\.?$/i;
 const particles = new Set(
   "van von de der den del della di da do dos das du la le les ten ter te zu zur zum af av 't op".split(' '),
@@ -54,6 +56,18 @@ export function toCslNames(authors: readonly Author[]): CslName[] {
   });
 }
 
+/** An editor as one text, given name first. Braces mark a family name or an organization that would be read otherwise. */
+export function editorName({ name, family, isOrganization }: Author): string {
+  if (isOrganization === true) return `{${name}}`;
+  return family === undefined ? name : name.replace(family, '{$&}');
+}
+
+export function toEditor(written: string): Author {
+  const [name, family] = [written.replace(/[{}]/g, ''), /\{(.*)\}/.exec(written)?.[1]];
+  if (family === undefined) return { name };
+  return family === name ? { name, isOrganization: true } : { name, family };
+}
+
 /** "van Renesse", "d'Alembert". */
 export function withParticle(particle = '', family = ''): string {
   return /['’-]$/.test(particle) ? particle + family : joined(particle, family);
@@ -75,7 +89,7 @@ export function guessName(printed: string): CslName | null {
   const name = withoutOthers(printed.trim()).replace(/ 0\d{3}$/, '');
   if (!name.includes(',') && / (?:and|of|for) |\bcollaborat(?:ion|ors)\b/i.test(name)) return { literal: name };
   const [, family, initials] = initialsLast.exec(name) ?? [];
-  if (family === undefined || isBody(family) || /^(?:II|III|IV)$/.test(initials!)) return parseName(name);
+  if (family === undefined || isBody(family) || noInitials.test(initials!)) return parseName(name);
   return parseName(`${family}, ${initials!.replace(/(\p{Lu})\.? ?/gu, '$1. ').replaceAll(' -', '-')}`);
 }
 

@@ -58,6 +58,7 @@ const print: Table<PrintDetails> = {
   editors: list,
   isbn: string,
   genre: string,
+  properNames: list,
   more: {
     ...list,
     property: 'further',

@@ -13,6 +13,7 @@ import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
 import { type BibtexEntry, splitBibtex } from './bibtex-entries.ts';
 import { BibtexKeys, inheritFields } from './bibtex-inheritance.ts';
+import { bracedNames, unstatedNames } from './bibtex-names.ts';
 import { type JabrefGroups, jabrefGroups } from './jabref-groups.ts';
 
 // What a record keeps; all else (files, private notes) is not even parsed.
@@ -82,7 +83,13 @@ function readEntry(
   const { fields, missing } = inheritFields(entry, keys);
   const problems = [...entry.problems, ...missing.map((key) => `refers to "${key}", which is not in the file`)];
   const where = venueField(entry.type, fields);
-  const csl = { ...toCsl(entry, fields, where, problems), ...printedFields(entry.type, fields) };
+  const parsed = toCsl(entry, fields, where, problems);
+  const csl: CslLike = {
+    ...parsed,
+    ...unstatedNames(parsed, fields),
+    ...printedFields(entry.type, fields),
+    'citation-key': entry.label,
+  };
   const prose = ['annotation', 'annote', 'comment', 'review'].map((name) => fields.get(name)).find(Boolean);
   const identifiers = identifiersOf(fields);
   const kind = kindsOfTypes[entry.type];
@@ -93,6 +100,7 @@ function readEntry(
     citationKey: entry.label,
     ...(kind === undefined ? {} : { kind }),
     identifiers,
+    properNames: bracedNames(fields.get('title') ?? ''),
     urls: urlsOf(fields),
     prose: prose === undefined ? null : latexText(prose),
     further: furtherBibtex(fields, {
@@ -190,9 +198,7 @@ function fieldByField(
 
 function withoutCitationJs(fields: Readonly<Record<string, string>>, problems: string[]): CslLike {
   problems.push('could not be read by citation-js; title, authors and year are taken as plain text');
-  const author = (fields.author ?? fields.editor ?? '')
-    .split(/\s+and\s+/)
-    .map((name) => ({ literal: strippedLatex(name) }));
+  const author = (fields.author ?? fields.editor ?? '').split(/\s+and\s+/).map(strippedLatex);
   const venue = fields.journal ?? fields.journaltitle ?? fields.booktitle;
   return {
     title: strippedLatex(fields.title ?? ''),

@@ -1,37 +1,20 @@
 /** LaTeX values around citation-js: made ready for its parser, and made plain text without it where it gives up. */
-import { withoutMarkup } from '../../titles.ts';
+import { splitFormulas } from '../../../graph/model/tex-math.ts';
+import { withoutFormatting } from '../../titles.ts';
 import { knownCommands } from './citation-js.ts';
+import { hideFormulas, showFormulas, symbols } from './formulas.ts';
 
 // Commands that citation-js does not know, and what they print.
 const signs: Readonly<Record<string, string>> = {
+  ...Object.fromEntries([...symbols].filter(([, char]) => !'{}\\'.includes(char))),
   aa: 'å',
   AA: 'Å',
   emdash: '—',
   endash: '–',
-  slash: '/',
-  ldots: '…',
-  dots: '…',
-  cdots: '⋯',
   pounds: '£',
   S: '§',
   P: '¶',
-  leq: '≤',
-  leqslant: '≤',
-  le: '≤',
-  geq: '≥',
-  geqslant: '≥',
-  ge: '≥',
-  times: '×',
-  cdot: '·',
-  infty: '∞',
-  to: '→',
-  rightarrow: '→',
-  sim: '∼',
-  approx: '≈',
   sqrt: '√',
-  circ: '∘',
-  prime: '′',
-  ell: 'ℓ',
   log: 'log',
   ln: 'ln',
   min: 'min',
@@ -41,13 +24,14 @@ const signs: Readonly<Record<string, string>> = {
 const unprinted = /\\(?:noopsort|noop|sortkey|SortNoop|vphantom|hspace|vspace|label|citep?)\*?\s*\{[^{}]*\}/g;
 
 /**
- * The same text to a reader, without what trips citation-js's parser: `x^2` as `x^{2}`, commands that it does not know
+ * The same text to a reader, without what trips citation-js's parser: formulas, commands that it does not know
  * (`\mathcal{O}` as `{O}`, `\LaTeX` as `LaTeX`, `\protect` as nothing), an unmatched `$`.
  */
 export function prepareLatex(value: string): string {
   if (!/[\\$%]/.test(value)) return value;
   const known = knownCommands();
-  const text = value
+  // The American Physical Society writes each accent twice, for math and for text.
+  const text = hideFormulas(value.replace(/\\ifmmode.{0,80}?\\else\s*(.{0,80}?)\\fi(?![a-z])(?:\{\}| )?/g, '{$1}'))
     .replace(unprinted, '')
     // An accent on a dotless i or j is that letter with its accent.
     .replace(/(\\(?:["'`^~=.]|[uvHrck](?![a-zA-Z])))\s*(?:\{\\([ij])\s*\}|\\([ij])(?![a-zA-Z]))/g, '$1{$2$3}')
@@ -58,15 +42,16 @@ export function prepareLatex(value: string): string {
       if (Object.hasOwn(signs, name)) return `${signs[name]}${/^[a-z]/.test(signs[name]!) ? space : ''}`;
       return /^[A-Z]|TeX$/.test(name) ? `${name}${space}` : '';
     });
-  if ((text.replace(/\\\$/g, '').split('$').length - 1) % 2 === 1) return text.replace(/(?<!\\)\$/g, '\\$');
-  return text.replace(/(?<!\\)\$[^$]*\$/g, (math) => math.replace(/([\^_])\s*([^\s{\\$])/g, '$1{$2}'));
+  return text.replace(/(?<!\\)\$/g, '\\$');
 }
 
-/** citation-js's rich text as plain text: no tags, single spaces. */
+/** citation-js's rich text as plain text: no tags, no commands outside formulas, single spaces. */
 export function plainText(text: string): string {
-  return withoutMarkup(text)
-    .replace(/\\([A-Za-z]+)\s?/g, '$1 ')
-    .replace(/\s+/g, ' ')
+  const plain = withoutFormatting(showFormulas(text));
+  if (!plain.includes('\\')) return plain;
+  return splitFormulas(plain)
+    .map((part, at) => (at % 2 === 1 ? `$${part}$` : part.replace(/\\([A-Za-z]+) ?/g, '$1 ')))
+    .join('')
     .trim();
 }
 

@@ -5,13 +5,16 @@
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { type PaperType, type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
+import { editorName } from '../../../graph/names/name-parts.ts';
 import type { BibliographicDetails, BibliographicEntry } from '../entry/bibliographic-item.ts';
 import { entryKind } from '../entry/entry-kind.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import { linkRole } from '../links/link-role.ts';
 import { plainText } from './bibtex-latex.ts';
 import type { CslLike } from './citation-js.ts';
+import { peopleOf } from './csl-names.ts';
 import { type FurtherFields, furtherCsl } from './further-fields.ts';
+import { ownKey, pinnedKey } from './own-key.ts';
 
 /** What a reader knows beside the CSL item. */
 export interface CslContext {
@@ -26,6 +29,7 @@ export interface CslContext {
   readonly identifiers?: Identifiers;
   readonly urls?: readonly string[];
   readonly prose?: string | null;
+  readonly properNames?: readonly string[];
   /** Kept beside what CSL has. */
   readonly further?: FurtherFields;
   /** Collections that it is in, each with those around it. */
@@ -89,9 +93,13 @@ const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
 export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry {
   const urls = [...new Set([...texts(item.URL), ...(context.urls ?? [])])].filter((url) => url.includes('.'));
   const identifiers = { ...cslIdentifiers(item), ...context.identifiers };
-  const isEdited = namesOf(item.author).length === 0;
-  const people = isEdited ? item.editor : item.author;
-  const authors = namesOf(people);
+  const written = peopleOf(item.author);
+  const people =
+    written.length > 0 ? written : peopleOf(item.editor).map((one) => ({ ...one, isEditor: true as const }));
+  const authors = people.map(({ name }) => name);
+  const own = ownKey(item, context.citationKey, authors[0]);
+  // Zotero's ids are URLs.
+  const citationKey = own ?? (context.citationKey?.includes('://') ? undefined : context.citationKey);
   const title = plainText(text(item.title) ?? '');
   const venue = venueOf(item);
   const entry = {
@@ -99,18 +107,21 @@ export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry
     raw: context.raw,
     title,
     authors,
-    ...(isEdited && authors.length > 0 ? { areEditors: true as const } : {}),
-    ...(authors.length > 0 && hasMore(people) ? { hasMoreAuthors: true as const } : {}),
+    ...(people.at(-1)?.andOthers ? { hasMoreAuthors: true as const } : {}),
     year: yearOf(item),
     // A collection that names itself as the collection.
     venue: venue === title ? null : venue,
     identifiers,
     urls,
     prose: context.prose ?? null,
-    ...(context.citationKey ? { citationKey: context.citationKey } : {}),
+    ...(citationKey ? { citationKey } : {}),
   };
   const { kind, kindReason } = kindOf(item, entry, context);
-  const details = detailsOf(item, kind, context.further);
+  const details = {
+    ...detailsOf(item, kind, context),
+    authors: people,
+    ...(own === undefined ? {} : { citationKey: own }),
+  };
   const collections = context.collections ?? [];
   return { ...entry, kind, kindReason, details, ...(collections.length === 0 ? {} : { collections }) };
 }
@@ -135,26 +146,32 @@ const typesOfKinds: Readonly<Partial<Record<EntryKind, PaperType>>> = {
   tool: 'software',
 };
 
-function detailsOf(item: CslLike, kind: EntryKind, further: FurtherFields = {}): BibliographicDetails {
+function detailsOf(item: CslLike, kind: EntryKind, { further, properNames = [] }: CslContext): BibliographicDetails {
   const type = text(item.type) ?? '';
+  const note = texts(item.note).map((each) => each.replace(pinnedKey, ''));
   const abstract = plainText(text(item.abstract) ?? '');
   return {
     type: paperTypes.find((each) => each === type) ?? typesOfTypes[type] ?? typesOfKinds[kind] ?? 'document',
     publishedOn: dateOf(item),
     abstract: abstract === '' ? null : abstract,
-    print: printDetails(item, { ...furtherCsl(item), ...further }),
+    print: {
+      ...printDetails(item, { ...furtherCsl({ ...item, note }), ...further }),
+      ...(properNames.length === 0 ? {} : { properNames }),
+    },
   };
 }
 
 function printDetails(item: CslLike, more: FurtherFields): PrintDetails {
   const volume = text(item.volume);
   const number = text(item.number);
-  const issue = text(item.issue) ?? (item.type === 'article-journal' && arxivIn(number) === null ? number : null);
+  const issue =
+    text(item.issue) ??
+    ((item.type === 'article-journal' || item.type === 'report') && arxivIn(number) === null ? number : null);
   const pages = text(item.page)?.replace(/\s*[-–—]+\s*/g, '-') ?? null;
   const brought = plainText(text(item.publisher) ?? '');
   // The school of a thesis is its venue.
   const publisher = text(item['container-title']) === null && brought === venueOf(item) ? '' : brought;
-  const editors = [...namesOf(item.editor), ...(hasMore(item.editor) ? ['others'] : [])];
+  const editors = peopleOf(item.editor).flatMap((one) => [editorName(one), ...(one.andOthers ? ['others'] : [])]);
   const others = {
     place: text(item['publisher-place']),
     series: text(item['collection-title']),
@@ -265,31 +282,6 @@ export function yearIn(date: unknown): number | null {
   const first = Array.isArray(parts) ? (parts as readonly unknown[])[0] : null;
   const year = yearIn(Array.isArray(first) ? first[0] : first);
   return year ?? yearIn(raw ?? null) ?? yearIn(literal ?? null);
-}
-
-/** What stands in a list of names for people who are not named. */
-const unnamed = /^(?:and )?(?:others|et al\.?)$/i;
-
-function namesOf(value: unknown): string[] {
-  if (!Array.isArray(value)) return [];
-  return value
-    .map(nameOf)
-    .map((name) => plainText(name))
-    .filter((name) => name !== '' && !unnamed.test(name));
-}
-
-/** Whether a list of names ends in "and others". */
-function hasMore(value: unknown): boolean {
-  return Array.isArray(value) && unnamed.test(nameOf(value.at(-1)));
-}
-
-function nameOf(name: unknown): string {
-  if (typeof name === 'string') return name;
-  if (typeof name !== 'object' || name === null) return '';
-  const given = name as CslLike;
-  const parts = ['given', 'dropping-particle', 'non-dropping-particle', 'family', 'suffix'];
-  const pieces = parts.flatMap((part) => text(given[part]) ?? []);
-  return pieces.length > 0 ? pieces.join(' ') : (text(given.literal) ?? text(given.name) ?? '');
 }
 
 /** The first text of a value that may be a list; null when there is none. */

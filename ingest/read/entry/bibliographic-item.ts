@@ -19,8 +19,6 @@ export interface BibliographicEntry {
   readonly title: string;
   /** Given name first. */
   readonly authors: readonly string[];
-  /** They edited the work, which names no author. */
-  readonly areEditors?: true;
   /** The list of authors ends in "and others". */
   readonly hasMoreAuthors?: true;
   readonly year: number | null;
@@ -44,25 +42,28 @@ export interface BibliographicEntry {
   readonly reading?: Omit<PaperMention, 'title' | 'authors' | 'year' | 'venue' | 'links' | 'identifiers' | 'record'>;
 }
 
-export type BibliographicDetails = Pick<PaperRecord, 'type' | 'publishedOn' | 'abstract' | 'print'>;
+/** `authors`: the entry's authors with the parts of their names, where the file states them. */
+export type BibliographicDetails = Pick<PaperRecord, 'type' | 'publishedOn' | 'abstract' | 'print' | 'citationKey'> &
+  Partial<Pick<PaperRecord, 'authors'>>;
 
 const longestRaw = 2000;
 const mostNamesShown = 6;
 const mostWarnings = 50;
 
 /**
- * Items in the order given, one for each collection that an entry is in. An entry without title, identifiers and address has
+ * Items in the order given, one for each collection that an entry is in; these share one mention.
+ * An entry without title, identifiers and address has
  * no mention; without title it keeps its raw text.
  */
 export function bibliographicItems(entries: readonly BibliographicEntry[]): ReadItem[] {
   const keys = new KeyRegister();
-  const placed = entries.flatMap(({ collections = [[]], ...entry }) =>
-    collections.map((section) => ({ entry, section })),
-  );
-  return placed.map(({ entry, section }, index) => {
+  const placed = entries.flatMap((entry) => {
     const urls = entry.urls.length > 0 ? entry.urls : identifierUrls(entry.identifiers);
     const links = urls.map((url): EntryLink => ({ url, role: linkRole(url, ''), text: '' }));
     const mention = mentionOf(entry, links);
+    return (entry.collections ?? [[]]).map((section) => ({ entry, section, urls, links, mention }));
+  });
+  return placed.map(({ entry, section, urls, links, mention }, index) => {
     const made = mention === null || mention.title === '' ? rawText(entry.raw) : printed(entry);
     const text = entry.text ?? made;
     return {
@@ -94,28 +95,17 @@ function mentionOf(entry: BibliographicEntry, links: readonly EntryLink[]): Pape
 
 /** Only an entry with a title is enough for a record. */
 function recordOf(
-  {
-    title,
-    authors,
-    areEditors,
-    hasMoreAuthors,
-    year,
-    venue,
-    urls,
-    details,
-    citationKey,
-    references = [],
-  }: BibliographicEntry,
+  { title, authors, raw, hasMoreAuthors, year, venue, urls, details, citationKey, references = [] }: BibliographicEntry,
   identifiers: Identifiers,
-): Pick<PaperMention, 'certainty' | 'print' | 'record' | 'citationKey' | 'references'> {
+): Pick<PaperMention, 'certainty' | 'print' | 'record' | 'raw' | 'citationKey' | 'references'> {
   if (details === undefined || title === '') return {};
   const names = authors.map((name, at) => ({
     name,
-    ...(areEditors === true ? { isEditor: true as const } : {}),
     ...(hasMoreAuthors === true && at === authors.length - 1 ? { andOthers: true as const } : {}),
   }));
   return {
     certainty: 'stated',
+    raw,
     ...(citationKey === undefined ? {} : { citationKey }),
     ...(details.print === undefined ? {} : { print: details.print }),
     ...(references.length === 0 ? {} : { references }),

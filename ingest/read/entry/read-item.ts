@@ -25,7 +25,17 @@ export interface CitationReading {
 /** What an entry of a bibliography (BibTeX, RIS, CSL-JSON, Zotero) says of its paper: enough for a record of its own. */
 export type BibliographicRecord = Pick<
   PaperRecord,
-  'title' | 'authors' | 'year' | 'publishedOn' | 'venue' | 'type' | 'abstract' | 'identifiers' | 'url' | 'print'
+  | 'title'
+  | 'authors'
+  | 'year'
+  | 'publishedOn'
+  | 'venue'
+  | 'type'
+  | 'abstract'
+  | 'identifiers'
+  | 'url'
+  | 'print'
+  | 'citationKey'
 >;
 
 /** One line of a paper's own reference list. */
@@ -43,6 +53,8 @@ export interface PaperMention extends CitationReading {
   readonly alternatives?: readonly CitationReading[];
   /** What its bibliography calls it. */
   readonly citationKey?: string;
+  /** The entry of a bibliography as written. */
+  readonly raw?: string;
   /** Present for entries of bibliographies. */
   readonly record?: BibliographicRecord;
   /** What the paper cites, where the file says so. They become citations of `record`. */

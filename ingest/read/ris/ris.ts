@@ -42,9 +42,7 @@ const authorTags = ['AU', 'A1', 'A2', 'ED'];
 const venueTags = ['T2', 'JF', 'JO', 'BT', 'J2', 'JA'];
 const yearTags = ['PY', 'Y1', 'DA', 'Y2'];
 // What the paper is told by; the rest (abstracts, keywords, addresses) is not parsed.
-const parsedTags = new Set(`TY TI T1 CT BT ST T2 T3 AU A1 A2 ED JF JO JA J2 PB`.split(' '));
-/** Of all others one value counts, and citation-js expects one. */
-const repeatable = new Set(authorTags);
+const parsedTags = new Set(`TY TI T1 CT BT ST T2 T3 JF JO JA J2 PB`.split(' '));
 
 /**
  * @param options.name file name or address, for messages and as the list's title
@@ -100,7 +98,7 @@ function readRecord(record: RisRecord): { readonly entry: BibliographicEntry; re
 function fromCitationJs(type: string, tags: Tags, problems: string[]): CslLike {
   const record: Record<string, string | string[]> = { TY: type };
   for (const [tag, values] of tags) {
-    if (parsedTags.has(tag) && tag !== 'TY') record[tag] = repeatable.has(tag) ? [...values] : values[0]!;
+    if (parsedTags.has(tag) && tag !== 'TY') record[tag] = values[0]!;
   }
   try {
     return risToCsl(record);
@@ -117,15 +115,13 @@ function completed(csl: CslLike, tags: Tags): CslLike {
   const venue = first(venueTags);
   const authors = authorTags.map((tag) => tags.get(tag) ?? []).find((names) => names.length > 0) ?? [];
   const year = yearTags.map((tag) => yearIn(tags.get(tag)?.find((value) => yearIn(value) !== null) ?? null));
-  // Its reading of names takes "Smith,J." apart correctly and "J. Smith" as one piece; both are kept as it gives them.
-  const names = Array.isArray(csl.author) && csl.author.length > 0 ? csl.author : authors.map(uninverted);
   const editors = authors === tags.get('AU') || authors === tags.get('A1') ? (tags.get('A2') ?? tags.get('ED')) : null;
   return {
     ...csl,
-    ...(editors ? { editor: editors.map(uninverted) } : {}),
+    ...(editors ? { editor: editors } : {}),
     ...(title === undefined ? {} : { title }),
     ...(venue === undefined || csl['container-title'] !== undefined ? {} : { 'container-title': venue }),
-    author: names,
+    author: authors,
     ...printedTags(first),
     issued: dateIn(tags) ?? year.find((each) => each !== null) ?? csl.issued ?? null,
   };
@@ -166,11 +162,6 @@ function notesIn(tags: Tags): string | null {
 /** One tag has the numbers of books and of journals. */
 function serial(number: string | undefined): CslLike {
   return number === undefined ? {} : { [isIssn(number) ? 'ISSN' : 'ISBN']: number };
-}
-
-function uninverted(name: string): string {
-  const [family, given, suffix] = name.split(/\s*,\s*/);
-  return [given, family, suffix].filter((part) => part !== undefined && part !== '').join(' ');
 }
 
 function identifiersOf(tags: Tags): Identifiers {

@@ -146,6 +146,7 @@ function zoteroToCsl(value: Readonly<Record<string, unknown>>): CslLike {
     'title-short': item.shortTitle,
     'container-title-short': item.journalAbbreviation,
     'number-of-pages': item.numPages,
+    'citation-key': extraField(item.extra, 'Citation Key') ?? item.citationKey ?? item.citekey,
     id: item.citationKey ?? item.citekey ?? item.key,
   };
 }

@@ -42,6 +42,7 @@ export function readVenue(line: Fields): { venue: string | null; print?: PrintDe
     editors: texts(given.editors),
     isbn: text(given.isbn),
     more: null,
+    properNames: null,
     genre: text(given.genre),
   });
   return { venue, ...(print === undefined ? {} : { print }) };

@@ -7,7 +7,6 @@ import type { MappedRecord } from '../shared/api-source.ts';
 import { plainAbstract, plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
-  givenNameFirst,
   identifiersOf,
   type Mapped,
   type MappingContext,
@@ -15,7 +14,7 @@ import {
   plausibleYear,
   preciseDate,
   printDetails,
-  toAuthor,
+  statedAuthor,
 } from '../shared/record-parts.ts';
 import { list, number, record, text } from '../shared/tolerant.ts';
 
@@ -117,10 +116,10 @@ function authorOf({
   nameIdentifiers,
 }: Attributes['creators'][number]): Author[] {
   const orcid = nameIdentifiers.find(({ nameIdentifierScheme }) => /orcid/i.test(nameIdentifierScheme ?? ''));
-  const parts = [givenName, familyName].filter((part) => part);
-  const printed = plainText(name) ?? '';
-  const full = parts.length === 2 ? parts.join(' ') : nameType === 'Organizational' ? printed : givenNameFirst(printed);
-  return toAuthor(full, orcid?.nameIdentifier);
+  if (givenName && familyName) return statedAuthor({ given: givenName, family: familyName }, orcid?.nameIdentifier);
+  if (nameType === 'Organizational') return statedAuthor({ literal: name });
+  const [, family = name, given] = /^([^,]+),([^,]+)$/.exec(name ?? '') ?? [];
+  return statedAuthor({ given, family }, orcid?.nameIdentifier);
 }
 
 /** When it was submitted or issued, whichever is of its year. */

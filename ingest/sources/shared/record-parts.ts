@@ -1,6 +1,8 @@
 /** Parts of a record that several APIs give in the same few spellings: identifiers, dates, names. Pure. */
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import type { Author, PrintDetails } from '../../../graph/model/paper.ts';
+import { type CslName, toAuthor as fromParts } from '../../../graph/names/name-parts.ts';
+import { plainText } from './plain-text.ts';
 
 /** What a mapping is told about its surroundings. */
 export interface MappingContext {
@@ -92,10 +94,18 @@ export function toAuthor(name: string | null | undefined, orcid?: string | null)
   return [id === null ? { name: printed } : { name: printed, orcid: id }];
 }
 
-/** "Family, Given" as "Given Family"; names without a comma stay. */
-export function givenNameFirst(name: string): string {
-  const match = /^([^,]+),\s*([^,]+)$/.exec(name.trim());
-  return match === null ? name.trim() : `${match[2]} ${match[1]}`;
+/** An author whose name the source gives in parts, or as that of an organization (`literal`). */
+export function statedAuthor(
+  parts: { readonly [part in keyof CslName]: string | null | undefined },
+  orcid?: string | null,
+): Author[] {
+  const stated: CslName = Object.fromEntries(
+    Object.entries(parts).map(([part, text]) => [part, plainText(text) ?? '']),
+  );
+  // Publishers put whole names into the field of the family name.
+  if (!stated.literal && !(stated.given && stated.family)) return toAuthor(stated.family || stated.given, orcid);
+  const author = fromParts(stated);
+  return toAuthor(author.name, orcid).map((plain) => ({ ...plain, ...author }));
 }
 
 /** The last path segment of a link form of an id, or the id itself. */

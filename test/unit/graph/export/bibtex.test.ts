@@ -7,6 +7,7 @@ import { toCsl } from '../../../../graph/export/csl.ts';
 import { exportPapers } from '../../../../graph/export/export-papers.ts';
 import { plainLine } from '../../../../graph/export/latex.ts';
 import type { StoredPaper } from '../../../../graph/index.ts';
+import { splitFormulas } from '../../../../graph/model/tex-math.ts';
 import { samplePapers, storedPaper } from './sample-papers.ts';
 
 interface ParsedItem {
@@ -24,7 +25,8 @@ function parseWithCitationJs(bibtex: string): ParsedItem[] {
   const require = createRequire(import.meta.url);
   const { Cite } = require('@citation-js/core') as { Cite: new (text: string) => { data: ParsedItem[] } };
   require('@citation-js/plugin-bibtex');
-  return new Cite(bibtex).data;
+  // citation-js lacks these two commands of LaTeX.
+  return new Cite(bibtex.replaceAll('$\\leq$', '≤').replaceAll('$\\infty$', '∞')).data;
 }
 
 /** What a title or venue may hold, TeX's own signs and other scripts among them. */
@@ -50,7 +52,8 @@ const text = fc
     ),
     { minLength: 1, maxLength: 6 },
   )
-  .map((words) => plainLine(`T ${words.join(' ')} z`));
+  .map((words) => plainLine(`T ${words.join(' ')} z`))
+  .filter((line) => splitFormulas(line).length === 1);
 
 describe('BibTeX', () => {
   it.each([
@@ -74,9 +77,9 @@ describe('BibTeX', () => {
     expect(exportPapers([...samplePapers].reverse().concat(samplePapers), 'bibtex')).toBe(once);
   });
 
-  it('braces words with capitals, so that a style cannot write "bft" or "byzantine"', () => {
+  it('braces acronyms and names, so that a style cannot write "bft" or "byzantine"', () => {
     const papers = [storedPaper({ id: 'doi:10.1/x', title: 'ZooKeeper and the Byzantine mRNA: A BFT-SMaRt view' })];
-    expect(exportPapers(papers, 'bibtex')).toContain('{{ZooKeeper} and the {Byzantine} {mRNA}: A {BFT-SMaRt} view}');
+    expect(exportPapers(papers, 'bibtex')).toContain('{{ZooKeeper} and the {Byzantine} {mRNA}: A {BFT}-{SMaRt} view}');
   });
 
   it('leaves an ordinary first word alone unless it is a name of the paper itself', () => {
@@ -89,7 +92,7 @@ describe('BibTeX', () => {
 
   it('prints a single Greek letter as a symbol and leaves a Greek word in one piece', () => {
     const paper = storedPaper({ id: 'doi:10.1/g', title: 'The Ω-theorem of Παπαδημητρίου' });
-    expect(exportPapers([paper], 'bibtex')).toContain('title = {The {$\\Omega$-theorem} of {Παπαδημητρίου}}');
+    expect(exportPapers([paper], 'bibtex')).toContain('title = {The {$\\Omega$}-theorem of {Παπαδημητρίου}}');
   });
 
   it('keeps a DOI with odd characters as it is', () => {

@@ -19,6 +19,8 @@ LEFT_ALONE = {
     r"\textless{}": "<",
     r"\textgreater{}": ">",
     r"\textbar{}": "|",
+    r"$\leq$": "≤",
+    r"$\infty$": "∞",
     r"\$": "$",
 }
 

@@ -81,10 +81,10 @@ function readBack(text: string, name: string): (BibliographicRecord | undefined)
   return readListText(text, { name }).items.map(({ mentions }) => mentions[0]?.record);
 }
 
-/** A paper of arXiv is given its address there. */
-function withAddress({ url, identifiers: { doi, arxiv }, ...record }: BibliographicRecord): object {
+/** A paper of arXiv is given its address there. The export adds a key, and braces around names. */
+function withAddress({ citationKey: _, url, identifiers: { doi, arxiv }, ...record }: BibliographicRecord): object {
   const known = url ?? (doi === undefined && arxiv !== undefined ? `https://arxiv.org/abs/${arxiv}` : null);
-  return { ...record, identifiers: { doi, arxiv }, url: known };
+  return { ...record, print: { ...record.print, properNames: undefined }, identifiers: { doi, arxiv }, url: known };
 }
 
 describe('papers that were exported and are read again', () => {

@@ -1,0 +1,47 @@
+/**
+ * Mathematics in titles. A formula is stored as Unicode where that says the same ("CO₂", "k ≤ n"), and otherwise stays TeX
+ * between dollar signs, as arXiv and Crossref deliver it.
+ */
+
+/** Commands of plain LaTeX's math mode with their characters. Of several for one character, the first is written. */
+export const mathSymbols: readonly (readonly [command: string, char: string])[] = `
+  alpha α beta β gamma γ delta δ varepsilon ε epsilon ϵ zeta ζ eta η theta θ vartheta ϑ iota ι kappa κ lambda λ mu μ nu ν xi ξ
+  pi π varpi ϖ rho ρ varrho ϱ sigma σ varsigma ς tau τ upsilon υ varphi φ phi ϕ chi χ psi ψ omega ω
+  Gamma Γ Delta Δ Theta Θ Lambda Λ Xi Ξ Pi Π Sigma Σ Upsilon ϒ Phi Φ Psi Ψ Omega Ω
+  leq ≤ le ≤ geq ≥ ge ≥ neq ≠ ne ≠ ll ≪ gg ≫ sim ∼ simeq ≃ approx ≈ cong ≅ equiv ≡ propto ∝ prec ≺ succ ≻ perp ⊥ top ⊤
+  pm ± mp ∓ times × div ÷ cdot · circ ∘ bullet ∙ ast ∗ star ⋆ diamond ⋄ diamondsuit ♢ oplus ⊕ otimes ⊗ odot ⊙ mid ∣ parallel ∥
+  in ∈ notin ∉ subset ⊂ subseteq ⊆ supset ⊃ supseteq ⊇ cup ∪ cap ∩ setminus ∖ emptyset ∅ forall ∀ exists ∃ wedge ∧ vee ∨ neg ¬
+  rightarrow → to → leftarrow ← leftrightarrow ↔ Rightarrow ⇒ Leftarrow ⇐ Leftrightarrow ⇔ mapsto ↦ uparrow ↑ downarrow ↓
+  rightleftharpoons ⇌ vdash ⊢ models ⊨ infty ∞ partial ∂ nabla ∇ surd √ sum ∑ prod ∏ int ∫ ell ℓ hbar ℏ aleph ℵ prime ′
+  langle ⟨ rangle ⟩ lfloor ⌊ rfloor ⌋ lceil ⌈ rceil ⌉ cdots ⋯ triangle △ angle ∠ sharp ♯ flat ♭`
+  .match(/\w+ \S/g)!
+  .map((pair) => [pair.slice(0, -2), pair.slice(-1)]);
+
+/** Commands that print their own name. */
+export const mathFunctions = new Set('log ln lg exp min max sin cos tan lim det dim deg gcd sup inf'.split(' '));
+
+export const scriptChars = { _: '₀₁₂₃₄₅₆₇₈₉₊₋₌₍₎ₙ', '^': '⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁼⁽⁾ⁿ' } as const;
+
+/** The text as subscript or superscript characters; null where Unicode lacks one. */
+export function toScript(kind: keyof typeof scriptChars, text: string): string | null {
+  const chars = [...text.replace(/[−–]/g, '-')].map((char) => scriptChars[kind]['0123456789+-=()n'.indexOf(char)]);
+  return chars.includes(undefined) ? null : chars.join('');
+}
+
+/** Splits text so that the parts at odd places are formulas, without their dollar signs. "$5 or $10" has none. */
+export function splitFormulas(text: string): string[] {
+  if (!text.includes('$')) return [text];
+  const parts: string[] = [];
+  let end = 0;
+  for (const { 0: all, 2: formula, index } of text.matchAll(/(\$\$?)([^$]{1,300})\1/g)) {
+    if (!isFormula(formula!, text[index + all.length] ?? '')) continue;
+    parts.push(text.slice(end, index), formula!);
+    end = index + all.length;
+  }
+  return [...parts, text.slice(end)];
+}
+
+function isFormula(text: string, next: string): boolean {
+  if (/\\[a-zA-Z]{2}|[_^][\w{*+-]/.test(text)) return true;
+  return /^(?! )[\w()+\-*/=<>,.|' ]+(?<! )$/.test(text) && !/[a-z]{4}/.test(text) && !/\d/.test(next);
+}
