@@ -1,62 +1,71 @@
-/** Pajek networks (`.net`): `*Vertices` with labels, then `*Arcs`, `*Arcslist` or `*Edges`. */
+/** Pajek networks (`.net`) and projects (`.paj`): `*Vertices` with labels, then arcs or edges as pairs, lists or a matrix. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { type ReadyItem, readyPaper } from './ready-graph.ts';
 
-type Section = 'none' | 'vertices' | 'pairs' | 'lists' | 'ignored';
+/** Reads line number `row` of a section; null: it does not fit. */
+type ReadRow = (line: string, row: number) => ReadyItem[] | null;
 
-/** A label that holds one year, as "LAMPORT L, 1978, COMMUN ACM", gives it. */
+const pair: ReadRow = (line) => citations(line.split(/\s+/).slice(0, 2), 2);
+const list: ReadRow = (line) => citations(line.split(/\s+/), 1);
+const sections = new Map<string, ReadRow>([
+  ['vertices', vertex],
+  ['arcs', pair],
+  ['edges', pair],
+  ['arcslist', list],
+  ['edgeslist', list],
+  ['matrix', matrixRow],
+]);
+/** Parts of a project that have a `*Vertices` section of values. */
+const valueParts = new Set(['partition', 'vector', 'permutation', 'cluster', 'hierarchy']);
+
 export async function* readPajek(path: string): AsyncGenerator<ReadyItem> {
-  const lines = createInterface({ input: createReadStream(path, 'utf8'), crlfDelay: Number.POSITIVE_INFINITY });
-  let section: Section = 'none';
-  let number = 0;
-  for await (const raw of lines) {
-    number++;
-    const line = raw.replace(/^\uFEFF/, '').trim();
-    if (line === '' || line.startsWith('%')) continue;
-    if (line.startsWith('*')) section = sectionOf(line);
-    else if (section === 'vertices') yield { paper: vertexOf(line, path, number) };
-    else if (section === 'pairs' || section === 'lists') yield* citationsOf(line, section, path, number);
-    else if (section === 'none') {
-      throw new StemmaError(
-        'bad-input',
-        `${path}, line ${number}: expected "*Vertices", found "${line.slice(0, 60)}".`,
-      );
+  const input = createReadStream(path, 'utf8');
+  let section: string | null = null;
+  let [number, row, isNetwork] = [0, 0, true];
+  try {
+    for await (const raw of createInterface({ input, crlfDelay: Number.POSITIVE_INFINITY })) {
+      number++;
+      const line = raw.trim();
+      if (line.startsWith('*')) {
+        [section, row] = [/\w*/.exec(line.slice(1))![0].toLowerCase(), 0];
+        isNetwork = section === 'network' || (isNetwork && !valueParts.has(section));
+      } else if (isNetwork && line !== '' && !line.startsWith('%')) {
+        yield* readRow(section, line, ++row, `${path}, line ${number}`);
+      }
     }
+  } finally {
+    input.destroy();
   }
-  if (section === 'none') throw new StemmaError('bad-input', `${path}: expected "*Vertices"; the file is empty.`);
 }
 
-function sectionOf(line: string): Section {
-  const word = /^\*(\w+)/.exec(line)?.[1]?.toLowerCase() ?? '';
-  if (word === 'vertices') return 'vertices';
-  if (word === 'arcs' || word === 'edges') return 'pairs';
-  if (word === 'arcslist' || word === 'edgeslist') return 'lists';
-  return word === 'network' ? 'vertices' : 'ignored';
+function readRow(section: string | null, line: string, row: number, where: string): ReadyItem[] {
+  const items = section === null ? null : sections.get(section)?.(line, row);
+  if (items !== null) return items ?? [];
+  const expected =
+    section === null ? '"*Vertices"' : section === 'vertices' ? 'a number and a label' : 'numbers of vertices';
+  throw new StemmaError('bad-input', `${where}: expected ${expected}, found "${line.slice(0, 60)}".`);
 }
 
-function vertexOf(line: string, path: string, number: number) {
+/** A label with exactly one year, such as "LAMPORT L, 1978, COMMUN ACM", dates its paper. */
+function vertex(line: string): ReadyItem[] | null {
   const match = /^(\d+)(?:\s+(?:"([^"]*)"|(\S+)))?/.exec(line);
-  if (match === null) {
-    throw new StemmaError(
-      'bad-input',
-      `${path}, line ${number}: expected a vertex (number and label), found "${line.slice(0, 60)}".`,
-    );
-  }
-  const label = match[2] ?? match[3] ?? null;
-  const years = label?.match(/(?<!\d)(?:1[89]|20)\d\d(?!\d)/g) ?? [];
-  return readyPaper(match[1]!, { title: label, year: years.length === 1 ? Number(years[0]) : null });
+  if (match === null) return null;
+  const title = match[2] ?? match[3] ?? null;
+  const years = title?.match(/(?<!\d)(?:1[89]|20)\d\d(?!\d)/g) ?? [];
+  return [{ paper: readyPaper(match[1]!, { title, year: years.length === 1 ? Number(years[0]) : null }) }];
 }
 
-function* citationsOf(line: string, section: 'pairs' | 'lists', path: string, number: number): Generator<ReadyItem> {
-  const [from, ...rest] = line.split(/\s+/);
-  const targets = section === 'lists' ? rest : rest.slice(0, 1);
-  if (!/^-?\d+$/.test(from ?? '') || targets.length === 0 || !targets.every((target) => /^-?\d+$/.test(target))) {
-    throw new StemmaError(
-      'bad-input',
-      `${path}, line ${number}: expected numbers of vertices, found "${line.slice(0, 60)}".`,
-    );
-  }
-  for (const target of targets) yield { citation: { citing: from!, cited: target } };
+function matrixRow(line: string, row: number): ReadyItem[] | null {
+  const weights = line.split(/\s+/).map(Number);
+  if (weights.some(Number.isNaN)) return null;
+  return citations([row, ...weights.flatMap((weight, at) => (weight === 0 ? [] : at + 1))].map(String), 1);
+}
+
+/** From the first vertex to each of the others. A minus sign is no part of a vertex's number. */
+function citations(vertices: readonly string[], minLength: number): ReadyItem[] | null {
+  if (vertices.length < minLength || !vertices.every((text) => /^-?\d+$/.test(text))) return null;
+  const [citing = '', ...targets] = vertices.map((text) => text.replace('-', ''));
+  return targets.map((cited) => ({ citation: { citing, cited } }));
 }
