@@ -13,7 +13,7 @@ import {
   type System,
   type TopicQuestions,
 } from '../graph/index.ts';
-import { followIfThere, type Library, openLibrary, type Stores, viewOf } from '../ingest/index.ts';
+import { followIfThere, type Library, migrateNeo4j, openLibrary, type Stores, viewOf } from '../ingest/index.ts';
 import { type Config, loadEnvironmentFile, readConfig } from './config.ts';
 import { printable } from './printable.ts';
 import { refuseStoreFile } from './store-file.ts';
@@ -86,11 +86,24 @@ export async function openConfiguredStore(
       hint: 'Set STEMMA_NEO4J_PASSWORD, and STEMMA_NEO4J_USER unless it is neo4j; .env works too.',
     });
   }
-  return openStore(config.store, { user, password, create, replace, ...(database === null ? {} : { database }) });
+  return openStore(config.store, {
+    ...{ user, password, create, replace },
+    ...(database === null ? {} : { database }),
+    migrate: (graph) => migrateNeo4j(graph, config.library, warn),
+  });
+}
+
+/** Whether this machine has a library. If a Neo4j graph of version 0.1 holds the data, this migrates it into one. */
+export async function hasLibrary(config: Config, { replace = false } = {}): Promise<boolean> {
+  if (config.store !== null && !existsSync(config.library)) {
+    await (await openConfiguredStore(config, { create: false, replace })).close();
+  }
+  return existsSync(config.library);
 }
 
 /** The library and the graph, which has followed it as far as it can be reached. */
 export async function openStores(config: Config, { create }: { create: boolean }): Promise<Stores> {
+  if (!create) await hasLibrary(config);
   const library = openLibrary({ path: config.library, create, onWarning: warn });
   try {
     const graph = await openConfiguredStore(config, { create: true });
@@ -108,7 +121,7 @@ export async function closeStores({ library, graph }: Stores): Promise<void> {
 
 /** What answers questions. A machine that only serves a Neo4j graph has no library. */
 export async function openForQuestions(config: Config): Promise<{ graph: GraphStore; library: Library | null }> {
-  if (config.store !== null && !existsSync(config.library)) {
+  if (config.store !== null && !(await hasLibrary(config))) {
     return { graph: await openConfiguredStore(config, { create: false }), library: null };
   }
   const stores = await openStores(config, { create: false });

@@ -1,7 +1,13 @@
 /** The one door to ingest for server and command line. */
 
 export { writeWhole } from '../graph/files/write-whole.ts';
-export { backUpLibrary, type LibraryCounts, type Restored, restoreLibrary } from './library/backup.ts';
+export {
+  backUpLibrary,
+  extractFromBackup,
+  type LibraryCounts,
+  type Restored,
+  restoreLibrary,
+} from './library/backup.ts';
 export { type Decision, withDecision, withFormer, withMovedKeys } from './library/decisions-edit.ts';
 export {
   type DecisionsAt,
@@ -14,6 +20,7 @@ export { viewOf } from './library/library-view.ts';
 export { openLibrary } from './library/open-library.ts';
 export { keepPosted, type PostedList, postedFiles, readPosted, removePosted } from './library/posted-lists.ts';
 export type { Stores } from './library/stores.ts';
+export { migrateNeo4j } from './library/upgrade/former-neo4j.ts';
 export { acceptFindings, splitAccepted } from './pipeline/check/accepted.ts';
 export { type CheckReport, type CheckRequest, checkList } from './pipeline/check/check-list.ts';
 export { type Edit, type Finding as ListFinding, type FindingKind, findingKinds } from './pipeline/check/finding.ts';

@@ -1,22 +1,49 @@
-/** `stemma backup` and `stemma restore`: the whole library in a file, and back. */
-
+/** `stemma backup` and `stemma restore`: everything that the user made in one file, and back. */
+import { backUpHome, type RestoredWorkspace, restoreHome } from '../../app/backup.ts';
 import { printable } from '../../app/printable.ts';
-import { configure } from '../../app/session.ts';
-import { backUpLibrary, type LibraryCounts, restoreLibrary } from '../../ingest/index.ts';
+import { configureHome, type Overrides, warn } from '../../app/session.ts';
+import { defaultWorkspace } from '../../app/workspaces.ts';
+import type { LibraryCounts } from '../../ingest/index.ts';
+import { exitCodes } from '../run/exit-codes.ts';
 import { counted } from '../text/report.ts';
 
-export function backupCommand(file: string): void {
-  const saved = backUpLibrary(configure().library, file);
-  process.stdout.write(printable(`Saved ${contentsOf(saved)} in ${file}.\n`));
+export async function backupCommand(file: string, overrides: Overrides): Promise<void> {
+  for (const [workspace, saved] of await backUpHome(configureHome(overrides), file)) {
+    process.stdout.write(printable(`Saved ${contentsOf(saved)}${ofWorkspace(workspace)} in ${file}.\n`));
+  }
 }
 
-export async function restoreCommand(file: string): Promise<void> {
-  const { before, now, formerFile } = await restoreLibrary(configure().library, file, new Date());
-  const lines = [`The library has ${contentsOf(now)}, as saved in ${file}.`];
+export async function restoreCommand(file: string, overrides: Overrides): Promise<void> {
+  await restoreHome(configureHome(overrides), file, (restored) => {
+    process.stdout.write(printable(describeRestored(restored, file, overrides)));
+    if (restored.graphProblem === null) return;
+    warn(`The graph was not restored. ${restored.graphProblem}`);
+    process.exitCode = exitCodes.partsMissing;
+  });
+}
+
+function describeRestored(
+  { workspace, before, now, formerFile, damagedFile }: RestoredWorkspace,
+  file: string,
+  { store }: Overrides,
+): string {
+  const lines = [`The library${ofWorkspace(workspace)} has ${contentsOf(now)}, as saved in ${file}.`];
+  const where =
+    (workspace === defaultWorkspace ? '' : ` --workspace ${workspace}`) +
+    (store === undefined ? '' : ` --store ${store}`);
+  if (damagedFile !== null) lines.push(`The damaged file is kept as ${damagedFile}. Restart servers that use it.`);
   if (formerFile !== null) {
-    lines.push(`This replaced ${contentsOf(before)}. To bring them back: stemma restore ${formerFile}`);
+    lines.push(
+      damagedFile === null
+        ? `This replaced ${contentsOf(before)}. To bring them back: stemma restore ${formerFile}${where}`
+        : `The read marks from before are kept in the backup ${formerFile}.`,
+    );
   }
-  process.stdout.write(printable(`${lines.join('\n')}\n`));
+  return `${lines.join('\n')}\n`;
+}
+
+function ofWorkspace(name: string): string {
+  return name === defaultWorkspace ? '' : ` of the workspace ${name}`;
 }
 
 function contentsOf({ works, lists }: LibraryCounts): string {

@@ -2,13 +2,13 @@
 
 import type { Config } from '../../app/config.ts';
 import { printable } from '../../app/printable.ts';
-import { closeStores, configure, openConfiguredStore, readBundledSystems } from '../../app/session.ts';
+import { closeStores, configure, hasLibrary, openConfiguredStore, readBundledSystems } from '../../app/session.ts';
 import { openStore, StemmaError, writeImportFiles } from '../../graph/index.ts';
 import { followIfThere, openLibrary, type Stores } from '../../ingest/index.ts';
 import { showProgress } from '../text/progress.ts';
 import { counted } from '../text/report.ts';
 
-/** A graph of another version may be the only copy of its data, so it is deleted only with `replace`. */
+/** What the library cannot restore, such as the graph of another library, is deleted only with `replace`. */
 export async function copyCommand(
   store: string | undefined,
   { files, replace = false }: { readonly files?: string; readonly replace?: boolean } = {},
@@ -17,6 +17,7 @@ export async function copyCommand(
   if ((store === undefined || config.store === null) && files === undefined) {
     throw new StemmaError('wrong-use', 'stemma copy needs the address of a Neo4j server, or --files with a folder.');
   }
+  if (files === undefined) await hasLibrary(config, { replace });
   const library = openLibrary({ path: config.library, create: false });
   // The library's own file can always hold the graph: files are written from there.
   const opened =
@@ -29,6 +30,7 @@ export async function copyCommand(
   });
   const stores = { library, graph, systems: readBundledSystems() };
   try {
+    if (replace && files === undefined) await library.alone('following', () => graph.apply({ clear: true }));
     const contents = await fill(stores);
     const told =
       files === undefined

@@ -1,7 +1,13 @@
 /** `stemma doctor`: says what is wrong with what Stemma keeps, and mends what it can. */
-import { existsSync } from 'node:fs';
 import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openConfiguredStore, openStores } from '../../app/session.ts';
+import {
+  closeStores,
+  configure,
+  hasLibrary,
+  type Overrides,
+  openConfiguredStore,
+  openStores,
+} from '../../app/session.ts';
 import { examine, type Finding } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 
@@ -12,7 +18,7 @@ export interface DoctorOptions extends Overrides {
 
 export async function doctorCommand({ mend = false, json = false, ...overrides }: DoctorOptions): Promise<void> {
   const config = configure(overrides);
-  const isServerAlone = config.store !== null && !existsSync(config.library);
+  const isServerAlone = config.store !== null && !(await hasLibrary(config));
   const stores = isServerAlone
     ? { library: null, graph: await openConfiguredStore(config, { create: false }) }
     : await openStores(config, { create: false });

@@ -3,7 +3,7 @@
 import { sourceName, standardInputList } from '../../app/ingest-plan.ts';
 import { describeOnline, type OnlineOptions, openOnline } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
-import { configure, libraryIfThere, type Overrides } from '../../app/session.ts';
+import { configure, hasLibrary, libraryIfThere, type Overrides } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { openBibliography, openLocalFile, type ResolvedLine, readListFile, resolveLines } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
@@ -23,6 +23,8 @@ export async function resolveCommand(file: string, options: ResolveCommandOption
   );
   const bundled = await openBibliography(bundledBibliographies(), { name: 'bundled' });
   const online = openOnline(config, options);
+  // Lines can be resolved without a graph, so a server that refuses is no failure.
+  await hasLibrary(config).catch(() => false);
   const library = libraryIfThere(config);
   const progress = process.stderr.isTTY ? await showProgress('auto') : null;
   try {

@@ -6,15 +6,17 @@ export function addUpkeep(program: Command): void {
   program
     .command('backup')
     .argument('<file>', 'a new file')
-    .description('save lists, decisions and all that was found in one file; a server may go on running')
+    .description('save lists, decisions, read marks and all that was found in one file; a server may go on running')
     .addHelpText('after', '\nExample:\n  stemma backup stemma-2026-01-31.db\n')
-    .action(async (file) => (await import('../commands/backup.ts')).backupCommand(file));
+    .option(...storeOption)
+    .action(async (file, options) => (await import('../commands/backup.ts')).backupCommand(file, options));
   program
     .command('restore')
     .argument('<file>', 'what stemma backup wrote')
-    .description('replace lists, decisions and all that was found by a backup; a server may go on running')
+    .description('replace lists, decisions, read marks and all that was found by a backup; a server may go on running')
     .addHelpText('after', '\nExample:\n  stemma restore stemma-2026-01-31.db\n')
-    .action(async (file) => (await import('../commands/backup.ts')).restoreCommand(file));
+    .option(...storeOption)
+    .action(async (file, options) => (await import('../commands/backup.ts')).restoreCommand(file, options));
   program
     .command('copy')
     .argument('[store]', 'bolt:// or neo4j:// address')

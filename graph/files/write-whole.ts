@@ -11,7 +11,7 @@ import { StemmaError } from '../model/errors.ts';
  */
 export async function writeWhole(
   path: string,
-  content: string | Uint8Array | readonly Uint8Array[],
+  content: string | Uint8Array | Iterable<Uint8Array>,
   { flush = true }: { readonly flush?: boolean } = {},
 ): Promise<void> {
   const draft = join(dirname(path), `.${basename(path)}.${randomUUID().slice(0, 8)}.tmp`);

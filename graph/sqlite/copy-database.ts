@@ -6,20 +6,22 @@ import { Connection } from './connection.ts';
 
 /**
  * Writes the database as it is at one moment into a new file.
+ * @param extend writes more into the new file, which is attached as `copy`
  * @throws StemmaError `bad-input` when the file is there already; `store-unavailable`, `store-damaged`
  */
-export function copyInto(connection: Connection, file: string): void {
+export function copyInto(connection: Connection, file: string, extend?: (connection: Connection) => void): void {
   const path = resolve(file);
   if (existsSync(path)) {
     throw new StemmaError('bad-input', `${path} is there already; a backup replaces nothing.`, {
       hint: 'Name a file that does not exist yet, for instance with the date in it.',
     });
   }
-  const part = `${path}.part`;
+  const part = `${path}.${process.pid}.part`;
   try {
     mkdirSync(dirname(path), { recursive: true });
     rmSync(part, { force: true });
     connection.run('VACUUM INTO ?', [part]);
+    if (extend !== undefined) withAttached(connection, part, extend);
     const written = openSync(part, 'r+');
     fsyncSync(written);
     closeSync(written);
@@ -28,6 +30,17 @@ export function copyInto(connection: Connection, file: string): void {
     rmSync(part, { force: true });
     if (cause instanceof StemmaError || !(cause instanceof Error) || !('code' in cause)) throw cause;
     throw new StemmaError('store-unavailable', `${path} cannot be written (${cause.code}).`, { cause });
+  }
+}
+
+/** Unlike closing a connection, detaching releases the file at once. */
+function withAttached(connection: Connection, file: string, use: (connection: Connection) => void): void {
+  connection.run('ATTACH ? AS copy', [file]);
+  try {
+    connection.exec('PRAGMA copy.synchronous = OFF');
+    use(connection);
+  } finally {
+    connection.exec('DETACH copy');
   }
 }
 

@@ -13,7 +13,7 @@ export interface SchemaPart {
 }
 
 /** `STEM`, in the file's header: tells a Stemma file from other SQLite files. */
-const applicationId = 0x5354454d;
+export const applicationId = 0x5354454d;
 /** Kept as `user_version`. Files of versions 1 and 2 had all tables in one part. */
 const layout = 3;
 

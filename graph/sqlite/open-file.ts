@@ -57,7 +57,9 @@ function cutOff(location: string): StemmaError {
   return new StemmaError(
     'store-damaged',
     `The file ${location} is damaged or not a Stemma store: its end is missing. It was left as it is.`,
-    { hint: 'Keep it. Set STEMMA_HOME to a new folder: there stemma restore brings a backup back.' },
+    {
+      hint: 'stemma restore FILE replaces a damaged library with a backup. Without one, set STEMMA_HOME to a new folder and ingest the lists again.',
+    },
   );
 }
 

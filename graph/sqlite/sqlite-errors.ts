@@ -53,7 +53,7 @@ const explanations: readonly (readonly [RegExp, Explanation])[] = [
     {
       code: 'store-damaged',
       what: (location) => `The file ${location} is damaged or not a Stemma store; it was left as it is.`,
-      hint: 'Keep it. Set STEMMA_HOME to a new folder: there stemma restore brings a backup back, and stemma ingest reads lists again.',
+      hint: 'stemma restore FILE replaces a damaged library with a backup. Without one, set STEMMA_HOME to a new folder and ingest the lists again.',
     },
   ],
 ];

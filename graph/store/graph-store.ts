@@ -210,9 +210,16 @@ export interface GraphStore {
   systems(): Promise<readonly System[]>;
   /** Nodes that people made by hand and that no answer can have; a file has none. At most a thousand. */
   passedOver(): Promise<readonly PassedOver[]>;
+  /** null unless users added papers, or gave papers labels or relationships of their own. Only a server can have such. */
+  additions?(): Promise<Additions | null>;
   /** null for a graph that no library filled, or that is being filled. */
   origin(): Promise<GraphOrigin | null>;
 
   /** Releases everything; safe to call twice. */
   close(): Promise<void>;
+}
+
+export interface Additions {
+  /** Ids of the papers that Stemma did not write. */
+  readonly papers: readonly string[];
 }

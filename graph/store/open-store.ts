@@ -1,16 +1,15 @@
 /** Opens the store of an address: a path is an SQLite file, `bolt://` and `neo4j://` are Neo4j servers. */
 import { StemmaError } from '../model/errors.ts';
+import type { UpgradeOptions } from './former-graph.ts';
 import type { GraphStore } from './graph-store.ts';
 import type { ImportFiles } from './neo4j/import-files.ts';
 
-export interface OpenStoreOptions {
+export interface OpenStoreOptions extends UpgradeOptions {
   readonly user?: string;
   readonly password?: string;
   readonly database?: string;
   /** Whether a missing file is made, with its folder; default true. Servers have their database already. */
   readonly create?: boolean;
-  /** Whether a graph of another version of Stemma on a server is removed, to be filled again; default false: it is refused. */
-  readonly replace?: boolean;
   /** Told of damaged text in a file, and of a long wait for another writer. */
   readonly onWarning?: (message: string) => void;
 }
@@ -28,14 +27,7 @@ export async function openStore(address: string, options: OpenStoreOptions = {})
   const scheme = /^([a-z][a-z0-9+.-]+):\/\//i.exec(address)?.[1]?.toLowerCase();
   if (scheme !== undefined && /^(bolt|neo4j)(\+s|\+ssc)?$/.test(scheme)) {
     const { openNeo4jStore } = await import('./neo4j/neo4j-store.ts');
-    const { user, password, database, replace = false } = options;
-    return openNeo4jStore({
-      url: address,
-      replace,
-      ...(user === undefined ? {} : { user }),
-      ...(password === undefined ? {} : { password }),
-      ...(database === undefined ? {} : { database }),
-    });
+    return openNeo4jStore({ ...options, url: address });
   }
   if (scheme !== undefined || address === '' || address.includes('\0')) {
     throw new StemmaError('wrong-use', `"${address.replaceAll('\0', '\\0')}" is not a valid store address.`, {

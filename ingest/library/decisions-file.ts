@@ -34,16 +34,17 @@ export async function findDecisions(
   home: string,
 ): Promise<DecisionsAt> {
   const atHome = decisionsPathAtHome(origin, home);
-  if (!isAbsolute(origin)) return { path: atHome, json: await readText(atHome) };
-  const beside = decisionsPath(origin);
-  for (const path of [beside, atHome]) {
+  const beside = isAbsolute(origin) ? [decisionsPath(origin)] : [];
+  for (const path of [...beside, atHome]) {
     const json = await readText(path);
     if (json !== null) return { path, json };
   }
-  const former = formerPath(origin);
-  const json = await readText(former);
-  if (json !== null && listNamedIn(json) === id) return { path: former, json };
-  return { path: (await isWritable(dirname(beside))) ? beside : atHome, json: null };
+  // Version 0.1 named the file at home after the list's id, and did not require "list".
+  for (const path of [...(isAbsolute(origin) ? [formerPath(origin)] : []), decisionsPath(join(home, 'lists', id))]) {
+    const json = await readText(path);
+    if (json !== null && (listNamedIn(json) ?? id) === id) return { path, json };
+  }
+  return { path: beside[0] !== undefined && (await isWritable(dirname(origin))) ? beside[0] : atHome, json: null };
 }
 
 /** What may stand beside a list about it, under the name of today and the one from before. */

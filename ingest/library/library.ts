@@ -30,7 +30,11 @@ export interface Job {
   readonly detail: string;
 }
 
-const tasks = { following: 'brings the graph up to date', importing: 'imports a graph' } as const;
+const tasks = {
+  following: 'brings the graph up to date',
+  importing: 'imports a graph',
+  migrating: 'migrates a graph',
+} as const;
 
 export class Library {
   readonly location: string;
@@ -112,8 +116,8 @@ export class Library {
   }
 
   /** @throws StemmaError `bad-input` when the file is there already */
-  copyInto(file: string): void {
-    copyInto(this.#connection, file);
+  copyInto(file: string, extend?: (connection: Connection) => void): void {
+    copyInto(this.#connection, file, extend);
   }
 
   /**

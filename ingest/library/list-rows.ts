@@ -4,6 +4,7 @@ import type { ReadingList, StoredEntry } from '../../graph/model/reading-list.ts
 import type { Connection } from '../../graph/sqlite/connection.ts';
 import { bodies, canonicalJson, idList } from '../../graph/sqlite/documents.ts';
 import { hashes } from './form-keys.ts';
+import { keepMatches } from './schema.ts';
 
 export interface StoredList {
   readonly list: ReadingList;
@@ -91,7 +92,19 @@ export class ListRows {
     return new Map(rows.flatMap(([told]) => JSON.parse(told) as [string, string[]][]));
   }
 
+  /** Remembers the papers of the lines that rules have matched, for `keptMatch`. */
+  keepMatches(list: string): void {
+    this.#connection.run(`${keepMatches} AND list = ?`, [list]);
+  }
+
+  /** The papers to which an earlier release matched a line. */
+  keptMatch(list: string, entry: string): string[] {
+    const sql = 'SELECT papers FROM released_matches WHERE list = ? AND entry = ?';
+    return bodies<string[]>(this.#connection, sql, [list, entry]).flat();
+  }
+
   remove(list: string): void {
+    this.#connection.run('DELETE FROM released_matches WHERE list = ?', [list]);
     this.#removeEntries(list);
     this.#connection.run('DELETE FROM read_lists WHERE id = ?', [list]);
     this.#connection.run('DELETE FROM list_decisions WHERE list = ?', [list]);

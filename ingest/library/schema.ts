@@ -97,9 +97,18 @@ CREATE TABLE pending_references (cited TEXT NOT NULL, citing TEXT NOT NULL, posi
   PRIMARY KEY (cited, citing)) WITHOUT ROWID;
 `;
 
+export const keepMatches = `INSERT OR IGNORE INTO released_matches SELECT list, body ->> 'key', body ->> 'papers' FROM list_lines
+  WHERE iif(json_valid(body), body ->> 'status' = 'matched' AND body ->> 'decidedBy' = 'rule', false)`;
+
+/** What the rules of an earlier release matched, as JSON lists of paper ids. */
+const releasedMatches = `
+CREATE TABLE released_matches (list TEXT NOT NULL, entry TEXT NOT NULL, papers TEXT NOT NULL, PRIMARY KEY (list, entry)) WITHOUT ROWID;
+${keepMatches};
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
-  steps: [tables, importedCitations, citationKeys, keepKeysOfLibrary, pendingReferences],
+  steps: [tables, importedCitations, citationKeys, keepKeysOfLibrary, pendingReferences, releasedMatches],
 };
 
 export const tableNames: readonly string[] = libraryPart.steps

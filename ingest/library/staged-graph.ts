@@ -2,10 +2,10 @@
  * A ready graph on its way into the library, in a SQLite file of its own. Reading may take hours: meanwhile the library is not
  * locked, memory does not grow, and an interrupted import keeps the files that it has read.
  */
-import { rmSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+
 import { isStemmaError } from '../../graph/model/errors.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
+import { removeDatabase } from '../../graph/sqlite/closed-files.ts';
 import { Connection } from '../../graph/sqlite/connection.ts';
 
 const tables = `
@@ -60,14 +60,18 @@ function openWithTables(path: string): Connection {
 export class StagedGraph {
   readonly #connection: Connection;
 
-  constructor(path: string) {
+  private constructor(path: string) {
+    this.#connection = openWithTables(path);
+  }
+
+  static async open(path: string): Promise<StagedGraph> {
     try {
-      this.#connection = openWithTables(path);
+      return new StagedGraph(path);
     } catch (error) {
       if (!isStemmaError(error) || error.code !== 'store-damaged') throw error;
       // Start again: the file holds only what the input files have.
-      rmSync(path);
-      this.#connection = openWithTables(path);
+      await removeDatabase(path);
+      return new StagedGraph(path);
     }
   }
 
@@ -157,6 +161,6 @@ export class StagedGraph {
   async close({ keep }: { readonly keep: boolean }): Promise<void> {
     this.#connection.close();
     // Ignore a failure: the next import reuses or empties the file.
-    if (!keep) await rm(this.#connection.location).catch(() => undefined);
+    if (!keep) await removeDatabase(this.#connection.location).catch(() => undefined);
   }
 }

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { knownSystems } from '../../graph/engine/names/known-systems.ts';
 import { isStemmaError, StemmaError } from '../../graph/model/errors.ts';
-import type { GraphChanges, GraphStore } from '../../graph/store/graph-store.ts';
+import type { Additions, GraphChanges, GraphStore } from '../../graph/store/graph-store.ts';
 import type { Changes } from '../library/change-notes.ts';
 import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
@@ -79,7 +79,7 @@ export async function followLibrary(
   const isOther = origin !== null && origin.library !== now.library;
   if (isOther && graph.location !== library.location) {
     throw new StemmaError('wrong-use', `The graph at ${graph.location} was filled from another library.`, {
-      hint: `Name another graph, or use the library that it belongs to; this one is ${library.location}. If nobody needs that graph, empty it: see "Empty it" in docs/neo4j.md.`,
+      hint: `Name another graph, or use the library that it belongs to; this one is ${library.location}. If nobody needs that graph, replace it: stemma copy ${graph.location} --replace`,
     });
   }
   const run = new Following(library, graph, onProgress);
@@ -125,9 +125,24 @@ class Following {
   }
 
   async fill(): Promise<void> {
+    const additions = await this.#graph.additions?.();
+    if (additions) return this.#rewrite(additions);
     await this.#graph.apply({ clear: true });
     await this.#write(() => this.#library.papers.allIds(), this.#library.papers.count());
     await this.#apply({ lists: this.#library.lists.all().flatMap(({ id }) => listContents(this.#library, id) ?? []) });
+  }
+
+  /** Fills the graph without clearing it, which is slower: the library could not restore what users added. */
+  async #rewrite(additions: Additions): Promise<void> {
+    const papers = new Set<string>();
+    for await (const page of this.#graph.allPapers()) for (const { id } of page) papers.add(id);
+    for (const id of additions.papers) papers.delete(id);
+    const moves = [...inParts(papers, batchSize)].flatMap((part) =>
+      [...this.#library.papers.find(part)].flatMap(([from, { id }]) => (from === id ? [] : { from, to: id })),
+    );
+    for (const id of this.#library.papers.allIds()) papers.add(id);
+    const lists = [...(await this.#graph.lists()), ...this.#library.lists.all()].map(({ id }) => id);
+    await this.follow({ moves, papers: [...papers], lists: [...new Set(lists)] });
   }
 
   /** Papers first, so that citations find both ends. @param ids those that are no paper's any more go */

@@ -58,10 +58,20 @@ async function resolveAll(
     const papers = decision?.papers?.flatMap((id) => paperOf(library, id) ?? []);
     const word = decision === undefined ? undefined : { ...decision, ...(papers === undefined ? {} : { papers }) };
     const decided = (decision?.papers ?? []).map((id) => `id ${parseIdentifier(id) ?? id}`);
-    const entry = toEntry(withOwnRecords(library, list, resolved!), word);
+    const entry = withKeptMatch(library, list.id, toEntry(withOwnRecords(library, list, resolved!), word));
     entries.push({ entry, keys: [...provider.takeAsked(), ...decided], told: provider.takeTold() });
   }
   return entries;
+}
+
+/** An upgrade does not reopen a matched line while its paper is still a candidate. */
+function withKeptMatch(library: Library, list: string, entry: StoredEntry): StoredEntry {
+  if (entry.status !== 'ambiguous') return entry;
+  const kept = library.lists.keptMatch(list, entry.key).map((id) => paperOf(library, id));
+  const meant = entry.evidence.candidates.filter(({ id }) => kept.includes(id));
+  if (meant.length === 0) return entry;
+  const evidence = { ...entry.evidence, rule: 'earlier-version' };
+  return { ...entry, status: 'matched', confidence: meant[0]!.score, papers: meant.map(({ id }) => id), evidence };
 }
 
 /** An entry of a bibliography means at least the work that has it as a record. */

@@ -15,7 +15,7 @@ import {
   session as sessions,
 } from 'neo4j-driver';
 import { StemmaError } from '../../model/errors.ts';
-import { isSilence, type ShownServer, silentServer, toStoreError } from './errors.ts';
+import { isInaccessible, isSilence, type ShownServer, silentServer, toStoreError } from './errors.ts';
 import type { Properties } from './properties.ts';
 
 export interface Neo4jOptions {
@@ -24,7 +24,7 @@ export interface Neo4jOptions {
   /** Default `neo4j`. */
   readonly user?: string | undefined;
   readonly password?: string | undefined;
-  /** Default `neo4j`. */
+  /** Default: `neo4j` if that holds a Stemma graph, else the user's home database. */
   readonly database?: string | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface Asking {
 }
 
 export class Neo4jConnection implements Asking {
-  readonly server: ShownServer;
+  server: ShownServer;
   readonly #prepare: (asking: Asking) => Promise<void>;
   #preparation: Promise<void> | undefined;
   readonly #connect: () => Driver;
@@ -69,7 +69,7 @@ export class Neo4jConnection implements Asking {
    *   `not-supported` when it is too old
    */
   static async open(options: Neo4jOptions, prepare: (asking: Asking) => Promise<void>): Promise<Neo4jConnection> {
-    const { user = 'neo4j', password = '', database = 'neo4j' } = options;
+    const { user = 'neo4j', password = '', database } = options;
     const server = { location: shownAddress(options.url), user, database };
     if (password === '') {
       throw new StemmaError('store-unavailable', `No password is given for user "${user}" at ${server.location}.`, {
@@ -125,16 +125,31 @@ export class Neo4jConnection implements Asking {
   }
 
   async #prepareServer(): Promise<void> {
-    const { server } = this;
-    const agent = await this.#within(sessions.READ, (session) =>
-      session.executeRead(async (transaction) => (await transaction.run('RETURN 1')).summary.server.agent ?? ''),
+    const { summary } = await this.#within(sessions.READ, (session) =>
+      session.executeRead(async (transaction) => transaction.run('RETURN 1')),
     );
-    refuseOldServer(agent, server.location);
+    refuseOldServer(summary.server.agent ?? '', this.server.location);
+    const database = this.server.database ?? (await this.#defaultDatabase(summary.database.name));
+    const server = { ...this.server, database };
+    this.server = server;
     await this.#prepare({
       server,
       read: (statement, parameters = {}) => this.#read(statement, parameters),
       write: (work) => this.#write(work),
     });
+  }
+
+  /** Aura names the home database after the instance. Earlier versions always used `neo4j`, so a graph there comes first. */
+  async #defaultDatabase(home: string | null | undefined): Promise<string> {
+    if (!home || home === 'neo4j') return 'neo4j';
+    try {
+      const statement = "RETURN EXISTS { (:Stemma) } OR EXISTS { (:Meta {id: 'stemma'}) }";
+      const { records } = await this.#driver.executeQuery(statement, {}, { database: 'neo4j', routing: 'READ' });
+      return records[0]?.get(0) ? 'neo4j' : home;
+    } catch (error) {
+      if (isInaccessible(error)) return home;
+      throw toStoreError(error, this.server);
+    }
   }
 
   #read(
@@ -161,7 +176,7 @@ export class Neo4jConnection implements Asking {
     if (this.#closed) throw new StemmaError('store-unavailable', `The store at ${this.server.location} is closed.`);
     const current = this.#driver;
     const session = current.session({
-      database: this.server.database,
+      database: this.server.database ?? '',
       defaultAccessMode,
       bookmarkManager: this.#bookmarks,
       fetchSize: 2000,
@@ -187,7 +202,7 @@ export class Neo4jConnection implements Asking {
     for (;;) {
       await sleep(quiet, undefined, { signal: answered });
       const isThere = await Promise.race([
-        asked.getServerInfo({ database: this.server.database }).then(
+        asked.getServerInfo({ database: this.server.database ?? '' }).then(
           () => true,
           () => false, // Another question may have given the connections up.
         ),

@@ -9,7 +9,8 @@ export interface ShownServer {
   /** `bolt://host:port`, without user or password. */
   readonly location: string;
   readonly user: string;
-  readonly database: string;
+  /** undefined: the user's home database, whose name is not known yet. */
+  readonly database: string | undefined;
 }
 
 /** Any failure of the driver as a StemmaError; StemmaErrors and our own bugs pass through unchanged. */
@@ -46,10 +47,14 @@ function refusedEntry(error: Neo4jError, { location, user }: ShownServer): Stemm
 
 function missingPlace(error: Neo4jError, { location, database }: ShownServer): StemmaError | undefined {
   if (error.code === 'Neo.ClientError.Database.DatabaseNotFound') {
-    return new StemmaError('store-unavailable', `${location} has no database "${database}"`, {
-      hint: 'Set STEMMA_NEO4J_DATABASE to one that exists; the default is "neo4j".',
-      cause: error,
-    });
+    return new StemmaError(
+      'store-unavailable',
+      `${location} has no ${database === undefined ? 'home database' : `database "${database}"`}`,
+      {
+        hint: 'Set STEMMA_NEO4J_DATABASE to one that exists.',
+        cause: error,
+      },
+    );
   }
   const silent = ['ServiceUnavailable', 'SessionExpired', 'Neo.TransientError.General.DatabaseUnavailable'];
   return silent.includes(error.code) ? silentServer({ location }, error) : undefined;
@@ -94,6 +99,11 @@ function unexpected(error: Neo4jError, { location }: ShownServer): StemmaError {
 /** Nobody answers: later somebody may. */
 export function isSilence(error: unknown): boolean {
   return isStemmaError(error) && error.code === 'store-unavailable' && error.message.startsWith(nobody);
+}
+
+/** The database does not exist, or the user may not read it. */
+export function isInaccessible(error: unknown): boolean {
+  return error instanceof Neo4jError && /\.(?:DatabaseNotFound|Forbidden)$/.test(error.code);
 }
 
 /** A full-text search without its index. */

@@ -9,7 +9,9 @@ import type { StoredPaper } from '../../model/paper.ts';
 import { type ListSummary, summarizeList } from '../../model/reading-list.ts';
 import type { System } from '../../model/system.ts';
 import { compareCodePoints } from '../code-points.ts';
+import type { UpgradeOptions } from '../former-graph.ts';
 import type {
+  Additions,
   ApplyResult,
   CountedPaper,
   Expansion,
@@ -41,10 +43,7 @@ import { chunks } from './writing.ts';
 
 const pageSize = 2000;
 
-export interface Neo4jStoreOptions extends Neo4jOptions {
-  /** Whether a graph of another version of Stemma is removed, to be filled again; default false: it is refused. */
-  readonly replace?: boolean;
-}
+export type Neo4jStoreOptions = Neo4jOptions & UpgradeOptions;
 
 /**
  * Connects, checks the account, and creates constraints and indexes on first use. Where no server answers now, all of this comes with
@@ -52,8 +51,8 @@ export interface Neo4jStoreOptions extends Neo4jOptions {
  * @throws StemmaError `bad-input` (address), `store-unavailable`, `store-damaged`, `store-newer`, `not-supported` for a server or
  *   a graph that is too old
  */
-export async function openNeo4jStore({ replace = false, ...options }: Neo4jStoreOptions): Promise<Neo4jStore> {
-  return new Neo4jStore(await Neo4jConnection.open(options, (asking) => prepareSchema(asking, replace)));
+export async function openNeo4jStore(options: Neo4jStoreOptions): Promise<Neo4jStore> {
+  return new Neo4jStore(await Neo4jConnection.open(options, (asking) => prepareSchema(asking, options)));
 }
 
 class Neo4jStore implements GraphStore {
@@ -304,6 +303,11 @@ class Neo4jStore implements GraphStore {
 
   async passedOver(): Promise<readonly PassedOver[]> {
     return (await this.#rows(cypher.passedOver)).map((row) => row.toObject() as PassedOver);
+  }
+
+  async additions(): Promise<Additions | null> {
+    const row = (await this.#rows(cypher.additions))[0]!;
+    return row.get('exist') ? { papers: row.get('papers') } : null;
   }
 
   close(): Promise<void> {

@@ -111,6 +111,9 @@ export const cypher = {
       [(line)-[k:LINKS_TO]->(to:Link) | {order: k.order, url: to.url, role: k.role, text: k.text}] AS links
     ORDER BY list, h.order`,
 
+  additions: `RETURN COLLECT { MATCH (p:Paper) WHERE p.searchText IS NULL RETURN p.id } AS papers,
+    EXISTS { MATCH (p:Paper) WHERE p.searchText IS NULL OR size(labels(p)) > 1 } OR EXISTS {
+      (:Paper)-[:!(CITES|AUTHORED|PUBLISHED_IN|IDENTIFIES|NAMES|DESCRIBED_IN|BUILT_ON)]-() } AS exist`,
   passedOver: `MATCH (n) WHERE n.id IS NULL AND (n:Paper OR n:ReadingList OR n:System)
     RETURN labels(n)[0] AS label, coalesce(n.title, n.name, '') AS name ORDER BY label, name LIMIT 1000`,
 };

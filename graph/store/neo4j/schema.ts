@@ -1,18 +1,14 @@
-/**
- * Constraints, indexes and their version, which stands on the one `:Stemma` node. A graph can be filled again from its library at
- * any time, so one of another version is refused, not rewritten.
- */
+/** Constraints, indexes and their version, which is stored on the one `:Stemma` node. */
 import { StemmaError } from '../../model/errors.ts';
+import type { FormerGraph, UpgradeOptions } from '../former-graph.ts';
 import type { GraphOrigin } from '../graph-store.ts';
 import type { Asking } from './connection.ts';
+import { formerAdditions, formerLabels, formerRows } from './former-rows.ts';
 import type { Properties } from './properties.ts';
 
 /** Everything that Stemma writes; other nodes in the database are somebody else's. */
 const labels = ['Paper', 'Author', 'Venue', 'Identifier', 'ReadingList', 'Section', 'Line', 'Link', 'System'];
 const schemaVersion = 3;
-
-/** Further labels of the first version, which kept the library's evidence in the graph. */
-const formerLabels = ['Record', 'Reference', 'Alias', 'Entry', 'Job', 'Decision', 'Meta'];
 
 const unique = (label: string, property: string) =>
   `CREATE CONSTRAINT ${label.toLowerCase()}_${property} IF NOT EXISTS FOR (n:${label}) REQUIRE n.${property} IS UNIQUE`;
@@ -41,23 +37,30 @@ const lookUps = [
 ];
 
 /**
- * @param replace whether a graph of another version goes, so that this one can be filled from the library
  * @throws StemmaError `store-newer`, `not-supported` for an older graph; `store-damaged` when the papers there are not Stemma's
  */
-export async function prepareSchema(connection: Asking, replace: boolean): Promise<void> {
+export async function prepareSchema(connection: Asking, upgrade: UpgradeOptions): Promise<void> {
   const [found] = await connection.read(`OPTIONAL MATCH (s:Stemma {name: 'Stemma'})
-    RETURN s.schema AS schema, s.imported IS NOT NULL AS imported, EXISTS { (:Meta {id: 'stemma'}) } AS former, EXISTS { (:Paper) } AS papers`);
+    RETURN s.schema AS schema, s.imported IS NOT NULL AS imported, EXISTS { (:Meta {id: 'stemma'}) } AS former,
+      COLLECT { MATCH (n:${labels.join('|')}) RETURN labels(n)[0] LIMIT 1 }[0] AS foreign`);
   const version: number | null = found?.get('schema') ?? null;
   if (version === schemaVersion) return found?.get('imported') ? finishImport(connection) : undefined;
-  const former: boolean = found?.get('former') || version !== null;
   const { location } = connection.server;
-  if (former && !replace) throw otherVersion(location, version ?? 1);
-  if (!former && found?.get('papers')) {
-    throw new StemmaError('store-damaged', `${location} holds :Paper nodes that Stemma did not write.`, {
-      hint: 'Use an empty database, or another one by STEMMA_NEO4J_DATABASE.',
-    });
+  if (found?.get('former') && upgrade.migrate !== undefined) {
+    if (upgrade.replace !== true) await refuseAdditions(connection);
+    await upgrade.migrate(formerGraph(connection));
+  } else if (found?.get('former') || version !== null) {
+    if (upgrade.replace !== true) throw otherVersion(location, version ?? 1);
+    await removeFormer(connection);
+  } else if (found?.get('foreign')) {
+    throw new StemmaError(
+      'store-damaged',
+      `${location} holds :${found.get('foreign')} nodes that Stemma did not write.`,
+      {
+        hint: 'Use an empty database, or another one by STEMMA_NEO4J_DATABASE.',
+      },
+    );
   }
-  if (former) await removeFormer(connection);
   await makeIndexes(connection, constraints);
   await connection.write((transaction) =>
     transaction.run(
@@ -105,9 +108,50 @@ function otherVersion(location: string, version: number): StemmaError {
   });
 }
 
+async function refuseAdditions(connection: Asking): Promise<void> {
+  const additions = await formerAdditions(connection);
+  if (additions.length === 0) return;
+  const { location } = connection.server;
+  throw new StemmaError(
+    'not-supported',
+    `${location} holds a graph of Stemma 0.1 with additions that a migration would delete: ${additions.join(', ')}.`,
+    {
+      hint: `Nothing was changed. Export what you need of them, then migrate the rest: stemma copy ${location} --replace`,
+    },
+  );
+}
+
+function formerGraph(connection: Asking): FormerGraph {
+  const { location } = connection.server;
+  const meta = "MATCH (m:Meta {id: 'stemma'})";
+  return {
+    location,
+    state: async () => {
+      const [row] = await connection.read(`${meta} RETURN coalesce(m.version, 0), m.savedIn`);
+      return row === undefined ? null : { version: row.get(0), savedIn: row.get(1) };
+    },
+    rows: () => formerRows(connection),
+    remove: async (saved) => {
+      // The first SET takes the writers' lock. The higher schema makes version 0.1 refuse a half-removed graph.
+      const mark = `${meta} SET m.turn = true REMOVE m.turn WITH m WHERE coalesce(m.version, 0) = $version
+        SET m.savedIn = $savedIn, m.schema = ${schemaVersion} RETURN m`;
+      const { records } = await connection.write((transaction) => transaction.run(mark, { ...saved }));
+      if (records.length > 0) return removeFormer(connection);
+      throw new StemmaError(
+        'store-busy',
+        `The graph at ${location} changed during the migration, and was not removed.`,
+        {
+          hint: 'Stop the old Stemma that writes to it, then try again.',
+        },
+      );
+    },
+  };
+}
+
+/** The node with the schema version goes last, so that an interrupted removal is resumed. */
 async function removeFormer(connection: Asking): Promise<void> {
-  const ours = [...formerLabels, ...labels, 'Stemma'];
-  await removeNodes(connection, ours);
+  const ours = [...formerLabels, 'Meta', 'Stemma'];
+  await removeNodes(connection, formerLabels);
   // An index that belongs to a constraint goes with it.
   for (const [listed, kind] of [
     ['CONSTRAINTS', 'CONSTRAINT'],
@@ -119,6 +163,7 @@ async function removeFormer(connection: Asking): Promise<void> {
       await connection.write((transaction) => transaction.run(`DROP ${kind} \`${row.get('name')}\` IF EXISTS`));
     }
   }
+  await removeNodes(connection, ['Stemma', "Meta {id: 'stemma'}"]);
 }
 
 /** Nodes of Stemma, in transactions of their own: the server's memory does not hold the removal of a large graph. */

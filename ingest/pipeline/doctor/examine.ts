@@ -48,7 +48,7 @@ function checkFile(library: Library, mend: boolean): Finding[] {
     if (library.faults().length === 0) return [{ state: 'mended', found, advice: null }];
   }
   const advice =
-    'Keep the file. Set STEMMA_HOME to a new folder: there stemma restore brings a backup back, and stemma ingest reads lists again.';
+    'stemma restore FILE replaces a damaged library with a backup. Without one, set STEMMA_HOME to a new folder and ingest the lists again.';
   return [{ state: 'open', found, advice }];
 }
 

@@ -56,7 +56,9 @@ export async function importGraph(
   const { name, slice, onProgress } = options;
   const files = await Promise.all(paths.map((path) => openFile(path, options)));
   const { outside, untitled, ...report } = await stores.library.alone('importing', async () => {
-    const staged = new StagedGraph(stagingFiles(stores.library.location)[slice === undefined ? 'whole' : 'slice']);
+    const staged = await StagedGraph.open(
+      stagingFiles(stores.library.location)[slice === undefined ? 'whole' : 'slice'],
+    );
     // After a failure, keep the file if it saves reading a snapshot again, or shows that storing has begun.
     let keep = slice !== undefined;
     try {
