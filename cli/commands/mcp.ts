@@ -2,12 +2,19 @@
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { packageVersion } from '../../app/package-version.ts';
 import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../../app/session.ts';
+import { addGrowthTools } from '../mcp/growth-tools.ts';
 import { createMcpServer } from '../mcp/mcp-server.ts';
 
 export async function mcpCommand(options: Overrides): Promise<void> {
   const config = configure(options);
-  const engine = openConfiguredEngine(config, await openForQuestions(config));
-  const serving = serveStdio(() => createMcpServer(engine, packageVersion()));
+  const opened = await openForQuestions(config);
+  const { library } = opened;
+  const engine = openConfiguredEngine(config, opened);
+  const serving = serveStdio(() => {
+    const server = createMcpServer(engine, packageVersion());
+    if (library !== null) addGrowthTools(server, engine, config, { ...opened, library });
+    return server;
+  });
   await new Promise((resolve) => process.stdin.once('close', resolve));
   await serving.close();
   await engine.close();

@@ -1,9 +1,10 @@
 /** `stemma start`: ingests what is missing, then serves the graph. `npm start` runs it. */
 
-import { bundledPlan, listsPlan } from '../../app/ingest-plan.ts';
+import { bundledPlan, type IngestPlan, listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, openOnline } from '../../app/online.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
+import { type Stores, wantsDemo } from '../../ingest/index.ts';
 import { runPlan } from '../run/ingesting.ts';
 import { describeReport } from '../text/report.ts';
 import { serve } from './serve.ts';
@@ -19,7 +20,9 @@ export async function startCommand(list: string | undefined, options: Overrides)
   const stores = await openStores(config, { create: true });
   try {
     const plan =
-      list === undefined ? await bundledPlan() : await listsPlan([list], { bibliographies: [], names: true, online });
+      list === undefined
+        ? await demoPlan(stores)
+        : await listsPlan([list], { bibliographies: [], names: true, online });
     const report = await runPlan(stores, plan, { json: false, always: false, home: config.home });
     if (report !== null) {
       const told = online === null ? [] : describeOnline(report.online, online).map((line) => `${line}\n`);
@@ -32,4 +35,10 @@ export async function startCommand(list: string | undefined, options: Overrides)
     await online?.open.close();
   }
   await serve(config, stores);
+}
+
+/** A plan without inputs ingests nothing, and still brings the graph up to date with the library. */
+async function demoPlan({ library }: Stores): Promise<IngestPlan> {
+  if (wantsDemo(library)) return bundledPlan();
+  return { inputs: [], request: async () => ({ lists: [], collections: [], sources: [] }) };
 }

@@ -21,7 +21,7 @@ import {
 import { comparedInWords } from '../commands/compare-lists.ts';
 import { type AnyAnswer, answerInWords, answerNotes, namedTexts, type View } from '../text/answer-text.ts';
 import { withWholeTitles } from '../text/paper-lines.ts';
-import { notKnown, type Outcome, outcome, outcomeOf } from './outcome.ts';
+import { outcome, outcomeOf, replied, type Told } from './outcome.ts';
 
 const instructions = `Answers come from a local citation graph, with evidence: what a paper takes from another, and who says so.
 Say where an answer is incomplete. "none-in-this-graph" does not mean that there is none; "not-known" means that this graph cannot tell.`;
@@ -170,25 +170,9 @@ function addExport(server: McpServer, engine: Engine): void {
   );
 }
 
-interface Told {
-  /** For clients that show text alone. */
-  readonly text: string;
-  readonly outcome: Outcome;
-}
-
 function told(said: string, answer: AnyAnswer, text: string, view: Pick<View, 'of' | 'limit'>): Told {
   const notes = answerNotes(answer, view, (papers) => `a higher \`limit\`, or "top ${papers}" in words, shows more`);
   const result = outcomeOf(said, answer, notes);
   const words = result.status === 'answered' ? text : `${result.status}: ${result.why}`;
   return { text: [said, words, notes ?? ''].filter((part) => part !== '').join('\n\n'), outcome: result };
-}
-
-/** What is not known is an answer too, not an error. */
-async function replied(work: () => Promise<Told>) {
-  const { text, outcome: result } = await work().catch((error: unknown): Told => {
-    const known = notKnown(error);
-    if (known === null) throw error;
-    return { text: `${known.status}: ${known.why}`, outcome: known };
-  });
-  return { content: [{ type: 'text' as const, text }], structuredContent: result as never };
 }

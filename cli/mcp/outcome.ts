@@ -3,8 +3,10 @@
  * words, and both say why.
  */
 import { z } from 'zod';
-import { isStemmaError, type Paper } from '../../graph/index.ts';
+import { isStemmaError } from '../../graph/index.ts';
+import { citersHere } from '../../graph/model/coverage.ts';
 import type { AnyAnswer } from '../text/answer-text.ts';
+import { rootsToward } from '../text/completeness-note.ts';
 
 export const statuses = ['answered', 'none-in-this-graph', 'not-known'] as const;
 
@@ -31,13 +33,16 @@ export interface Outcome {
 /** @param notes what the answer leaves out */
 export function outcomeOf(said: string, answer: AnyAnswer, notes: string | null): Outcome {
   if (hasFound(answer)) return { status: 'answered', said, ...(notes === null ? {} : { why: notes }), answer };
-  const unread = rootsOfAncestry(answer)
+  const unread = rootsToward('ancestors', answer)
     .filter(({ referencesStatus }) => referencesStatus !== 'known')
     .map(({ title }) => `"${title}"`);
   if (unread.length > 0) {
     const why = `The reference list of ${unread.join(', ')} is not known here, so what it builds on cannot be told.`;
     return { status: 'not-known', said, why };
   }
+  const unfetched = rootsToward('descendants', answer).find(({ counts }) => (counts.worldwide ?? 0) > counts.citations);
+  if (unfetched !== undefined)
+    return { status: 'not-known', said, why: `${citersHere(unfetched)} \`expand\` fetches more.` };
   return {
     status: 'none-in-this-graph',
     said,
@@ -63,9 +68,18 @@ function hasFound(answer: AnyAnswer): boolean {
   return !('papers' in answer) || answer.papers.length > 0;
 }
 
-/** The papers asked about, if the question goes toward older ones. */
-function rootsOfAncestry(answer: AnyAnswer): readonly Paper[] {
-  if ('prerequisites' in answer) return answer.roots;
-  if (!('roots' in answer) || answer.query.direction !== 'ancestors') return [];
-  return answer.roots.map((root) => ('paper' in root ? root.paper : root));
+export interface Told {
+  /** For clients that show text alone. */
+  readonly text: string;
+  readonly outcome: Outcome;
+}
+
+/** What is not known is an answer too, not an error. */
+export async function replied(work: () => Promise<Told>) {
+  const { text, outcome: result } = await work().catch((error: unknown): Told => {
+    const known = notKnown(error);
+    if (known === null) throw error;
+    return { text: `${known.status}: ${known.why}`, outcome: known };
+  });
+  return { content: [{ type: 'text' as const, text }], structuredContent: result as never };
 }

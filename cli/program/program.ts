@@ -1,5 +1,6 @@
 /** The `stemma` command with its subcommands and options. The code of each is loaded when it runs. */
 import { Command, Option } from 'commander';
+import { addDemo, addGrowth } from './program-grow.ts';
 import { addCheck, addLists, addPrune, addRead } from './program-lists.ts';
 import { addQuestions } from './program-questions.ts';
 import { addReview, addWhyMerged } from './program-review.ts';
@@ -20,6 +21,8 @@ export function createProgram(version: string): Command {
     });
   addStart(program);
   addIngest(program);
+  addGrowth(program);
+  addDemo(program);
   addImport(program);
   addRead(program);
   addResolve(program);
@@ -41,7 +44,7 @@ export function createProgram(version: string): Command {
 function addStart(program: Command): void {
   program
     .command('start')
-    .argument('[list]', 'reading list to ingest; the bundled list and collection when none is named')
+    .argument('[list]', 'a reading list or one paper to ingest; without one, an empty home gets the demo')
     .description('ingest what is missing, then serve')
     .option('--port <port>', 'port to listen on (default: 4747 or the next that is free)')
     .option('--host <host>', 'address to listen on (default: 127.0.0.1)')
@@ -55,9 +58,9 @@ function addIngest(program: Command): void {
     .command('ingest')
     .argument(
       '[lists...]',
-      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML or plain text: files, addresses, - for standard input; DOIs, arXiv and OpenAlex ids',
+      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML or plain text: files, addresses, - for standard input; or single papers: DOI, URL, PMID, arXiv id, title',
     )
-    .description('read lists, find their papers, follow their references')
+    .description('read lists, find their papers, fetch their references and citing works')
     .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')
     .option('--allow-private', 'also fetch lists from private addresses and over plain http')
     .option('--bundled', 'the bundled list, and the bundled collection whole')
@@ -66,7 +69,10 @@ function addIngest(program: Command): void {
     .option('--offline', 'use no network: only files and cached answers')
     .option('--refresh', 'ignore cached answers')
     .option('--depth <steps>', 'how far references are followed, 0 to 3 (default: 1)')
-    .option('--citations <count>', 'how many of the works that cite each paper to add (default: 0)')
+    .option(
+      '--citations <count>',
+      'citing works to add for each paper; 0 for none (default: 200 for one paper, 24 each for a list, and recent ones)',
+    )
     .option('--limit <works>', 'most works to look up in all, those most cited by the lists first (default: 20000)')
     .option('--limit-per-paper <works>', 'most works to look up among those that one paper cites (default: all)')
     .option(

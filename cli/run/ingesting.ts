@@ -1,26 +1,28 @@
 /** Runs an ingest for a command: shows progress, handles Ctrl-C. */
 import { executePlan, type IngestPlan } from '../../app/ingest-plan.ts';
 import { StemmaError } from '../../graph/index.ts';
-import type { IngestReport, Stores } from '../../ingest/index.ts';
+import type { IngestOptions, IngestReport, Stores } from '../../ingest/index.ts';
 import { showProgress } from '../text/progress.ts';
 
-/**
- * Runs a plan with its progress on standard error. The first Ctrl-C stops it cleanly and keeps what is stored.
- * @returns null when everything was in already
- */
-export async function runPlan(
+/** @returns null when everything was in already */
+export function runPlan(
   stores: Stores,
   plan: IngestPlan,
   options: { json: boolean; always: boolean; home: string },
 ): Promise<IngestReport | null> {
+  return withProgress(options.json, (hooks) => executePlan(stores, plan, { ...options, ...hooks }));
+}
+
+/** Runs work with its progress on standard error. The first Ctrl-C stops it cleanly and keeps what is stored. */
+export async function withProgress<T>(json: boolean, work: (hooks: Required<IngestOptions>) => Promise<T>): Promise<T> {
   const controller = new AbortController();
   const interrupt = () =>
     controller.abort(new StemmaError('internal', 'Interrupted. Everything stored so far is kept.'));
   process.once('SIGINT', interrupt);
   process.once('SIGTERM', interrupt);
-  const progress = await showProgress(options.json ? 'json' : 'auto');
+  const progress = await showProgress(json ? 'json' : 'auto');
   try {
-    return await executePlan(stores, plan, { ...options, onEvent: progress.onEvent, signal: controller.signal });
+    return await work({ onEvent: progress.onEvent, signal: controller.signal });
   } finally {
     progress.stop();
     process.off('SIGINT', interrupt);

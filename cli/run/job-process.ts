@@ -61,6 +61,12 @@ export function runInProcess(config: Config, main: string): RunTask {
 
 function argumentsOf(task: IngestTask): string[] {
   if (task.kind === 'decisions') return ['review', task.list, '--apply', '--json'];
+  if (task.kind === 'update') return ['update', '--json'];
+  if (task.kind === 'demo') return ['demo', task.action, '--json'];
+  if (task.kind === 'expand') {
+    const references = task.references ? ['--references'] : [];
+    return ['expand', '--json', '--citations', String(task.citations), ...references, '--', task.paper];
+  }
   return ['ingest', '--posted', task.path, '--json'];
 }
 

@@ -2,9 +2,8 @@
  * Answers to questions in words as text for a person: short, with what speaks for each paper. What was left out, and what the
  * graph does not know, is said by `answerNotes`, apart from the result.
  */
-import type { QuestionAnswers, QuestionName } from '../../graph/catalog/questions.ts';
+import type { QuestionAnswers } from '../../graph/catalog/questions.ts';
 import {
-  type Answer,
   type Answered,
   type Answers,
   type AuthorsAnswer,
@@ -16,6 +15,9 @@ import {
   type Subject,
   treeCount,
 } from '../../graph/index.ts';
+import { quoteInWords } from '../../graph/model/citation.ts';
+import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
+import { summaryInWords } from '../../graph/model/summary.ts';
 import { comparisonInWords } from './answers/compare.ts';
 import { mainPathInWords, pathsInWords } from './answers/path.ts';
 import { planInWords } from './answers/plan.ts';
@@ -23,7 +25,7 @@ import { prerequisitesInWords } from './answers/prerequisites.ts';
 import { similarInWords } from './answers/similar.ts';
 import { systemInWords, systemsInWords } from './answers/systems.ts';
 import { topicsInWords } from './answers/topics.ts';
-import { completenessNote, largeTopicNote } from './completeness-note.ts';
+import { type AnyAnswer, completenessNote, largeTopicNote, notFetchedNote } from './completeness-note.ts';
 import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
 import { drawTree } from './tree-text.ts';
 
@@ -34,7 +36,7 @@ const shownRoots = 5;
 /** The width used when output is not a terminal. */
 const usualColumns = 160;
 
-export type AnyAnswer = Answer | QuestionAnswers[QuestionName];
+export type { AnyAnswer };
 
 export interface View {
   readonly of?: Subject | undefined;
@@ -105,6 +107,8 @@ export function answerNotes(
   if (cut !== null) notes.push(cut);
   const known = completenessNote(answer);
   if (known !== null) notes.push(known);
+  const notFetched = notFetchedNote(answer);
+  if (notFetched !== null) notes.push(notFetched);
   return notes.length === 0 ? null : notes.join(' ');
 }
 
@@ -114,7 +118,9 @@ function lineageInWords(
   { of, limit = usualPapers, list = inColumns }: View,
 ): string {
   const labels = labelsOf([...roots, ...papers.map(({ paper }) => paper)]);
-  const takes = new Map(citations.map((each) => [`${each.citing} ${each.cited}`, each.takes]));
+  const takes = new Map(
+    citations.map((each) => [`${each.citing} ${each.cited}`, each.takes ?? (each.quote && quoteInWords(each.quote))]),
+  );
   const isDown = query.direction === 'descendants';
   const reason = ({ paper, via, depth }: Lineage['papers'][number]) => {
     const taken = takes.get(isDown ? `${paper.id} ${via}` : `${via} ${paper.id}`);
@@ -152,19 +158,19 @@ function papersInWords(papers: readonly Paper[], limit = usualPapers, list = inC
   return list(
     papers
       .slice(0, limit)
-      .map((paper) => [paper, paper.adds ?? `cited by ${counted(paper.counts.citations, 'paper')} here`]),
+      .map((paper) => [paper, summaryInWords(paper) ?? `cited by ${counted(paper.counts.citations, 'paper')} here`]),
   );
 }
 
 function paperInWords(paper: PaperDetails): string {
-  const { title, authors, year, venue, adds, abstract, counts, read, url, listedIn, retracted } = paper;
+  const { title, authors, year, venue, abstract, read, url, listedIn, retracted } = paper;
   const printed = [venue, venue?.includes(String(year)) === true ? null : year].filter((part) => part !== null);
   return [
     `${title}${retracted === true ? ' (retracted)' : ''}`,
     authors.map(({ name }) => name).join(', '),
     printed.join(', '),
-    adds ?? abstract ?? '',
-    `Cites ${counted(counts.references, 'paper')} of this graph; ${counts.citations} cite it.`,
+    summaryInWords(paper) ?? abstract ?? '',
+    `${referencesHere(paper)} ${citersHere(paper)}`,
     ...listedIn.map(({ listTitle, section }) => `On the list ${[listTitle, ...section.slice(-1)].join(', ')}.`),
     read?.[0] ?? url ?? '',
   ]

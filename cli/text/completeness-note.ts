@@ -1,5 +1,10 @@
 /** Notes for standard error on what an answer may lack; each is null when nothing is missing. */
-import type { Subject } from '../../graph/index.ts';
+import type { QuestionAnswers, QuestionName } from '../../graph/catalog/questions.ts';
+import type { Answer, Paper, Subject } from '../../graph/index.ts';
+import type { LineageDirection } from '../../graph/model/citation.ts';
+import { citersHere, lacksCiters, lacksReferences, referencesHere } from '../../graph/model/coverage.ts';
+
+export type AnyAnswer = Answer | QuestionAnswers[QuestionName];
 
 interface Completeness {
   readonly papersWithReferences: number;
@@ -16,4 +21,23 @@ export function completenessNote(answer: object): string | null {
 export function largeTopicNote({ text, papers, total }: Subject): string | null {
   if (total === undefined) return null;
   return `${total.toLocaleString('en')} papers are about ${text}; the ${papers.length.toLocaleString('en')} most cited stand for it here.`;
+}
+
+/** The papers asked about, if the question goes this way. */
+export function rootsToward(direction: LineageDirection, answer: AnyAnswer): readonly Paper[] {
+  if ('prerequisites' in answer) return direction === 'ancestors' ? answer.roots : [];
+  if (!('roots' in answer) || answer.query.direction !== direction) return [];
+  return answer.roots.map((root) => ('paper' in root ? root.paper : root));
+}
+
+/** What was not fetched of the one paper asked about, and the command that fetches it. */
+export function notFetchedNote(answer: AnyAnswer): string | null {
+  const older = rootsToward('ancestors', answer);
+  const [root, second] = [...older, ...rootsToward('descendants', answer)];
+  if (root === undefined || second !== undefined) return null;
+  const command = `stemma expand ${/^[\w:./-]+$/.test(root.id) ? root.id : `'${root.id.replaceAll("'", "'\\''")}'`}`;
+  if (older.length > 0)
+    return lacksReferences(root) ? `${referencesHere(root)} To fetch them: ${command} --references` : null;
+  const isWorthSaying = lacksCiters(root) && (root.counts.worldwide !== undefined || root.counts.citations === 0);
+  return isWorthSaying ? `${citersHere(root)} To fetch more: ${command}` : null;
 }

@@ -72,3 +72,9 @@ export type NeighbourDirection = 'references' | 'citations';
 
 /** `ancestors`: toward older papers. `descendants`: toward newer ones. */
 export type LineageDirection = 'ancestors' | 'descendants';
+
+/** The sentence in quotation marks, with its origin. */
+export function quoteInWords({ text, source, page }: Quote): string {
+  const origin = source === 's2' ? 'via Semantic Scholar' : 'from the PDF';
+  return `“${text}” (${origin}${page === undefined ? '' : `, p. ${page}`})`;
+}

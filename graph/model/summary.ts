@@ -25,6 +25,11 @@ export function summaryOf({ notes = {}, abstract }: Pick<StoredPaper, 'notes' | 
   return adds === undefined ? {} : { adds, addsSource: 'abstract' };
 }
 
+/** The sentence with its origin in brackets, for plain text. */
+export function summaryInWords({ adds, addsSource }: ReturnType<typeof summaryOf>): string | undefined {
+  return adds === undefined || addsSource === undefined ? adds : `${adds} (${summaryOrigins[addsSource]})`;
+}
+
 const maxAbstractLength = 4_000;
 const sentenceEnd = /(?<=[.!?])(?<!\b(?:al|e\.g|i\.e|vs|cf|Fig|spp?|[A-Z])\.)\s+(?=[\p{Lu}"“])/u;
 const heading =

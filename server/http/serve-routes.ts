@@ -41,7 +41,7 @@ function guards(route: AnyRoute, { config }: ServerContext): RequestHandler[] {
 }
 
 function requireJson(request: Request, _response: Response, next: NextFunction): void {
-  if (request.is('application/json') === false) {
+  if (request.is('application/json') === false && request.get('content-length') !== '0') {
     throw new HttpProblem('unsupported-media-type', 'The body must be application/json.');
   }
   next();

@@ -10,7 +10,10 @@ export type IngestTask =
   /** A list that was posted, in its file. */
   | { readonly kind: 'list'; readonly path: string }
   /** The decisions on a list that the store has. */
-  | { readonly kind: 'decisions'; readonly list: string };
+  | { readonly kind: 'decisions'; readonly list: string }
+  | { readonly kind: 'expand'; readonly paper: string; readonly citations: number; readonly references: boolean }
+  | { readonly kind: 'update' }
+  | { readonly kind: 'demo'; readonly action: 'add' | 'remove' };
 
 /** Runs a task to its end. Rejects when it failed; stops soon, keeping what is stored, when `signal` says so. */
 export type RunTask = (

@@ -3,6 +3,7 @@ import type { AnyRoute } from '../http/route.ts';
 import { askRoutes } from './ask.ts';
 import { fieldRoute } from './field.ts';
 import { graphRoutes } from './graph.ts';
+import { growRoutes } from './grow.ts';
 import { jobRoutes } from './jobs.ts';
 import { listRoutes } from './lists.ts';
 import { paperRoute, paperRoutes } from './papers.ts';
@@ -18,6 +19,7 @@ export const allRoutes: readonly AnyRoute[] = [
   ...serviceRoutes,
   ...askRoutes,
   ...jobRoutes,
+  ...growRoutes,
   ...reviewRoutes,
   ...listRoutes,
   ...workspaceRoutes,

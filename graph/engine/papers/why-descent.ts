@@ -6,6 +6,7 @@ import { rowOf, walkRows } from '../../lineage/arrays/walk-rows.ts';
 import type { DescentScore } from '../../lineage/descent/descent.ts';
 import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
 import type { Citation, CitationKind, Influence } from '../../model/citation.ts';
+import { quoteInWords } from '../../model/citation.ts';
 
 const words: Readonly<Record<CitationKind, (older: string) => string>> = {
   'builds-on': (older) => `builds on ${older}`,
@@ -25,12 +26,14 @@ function descentSentence(newer: string, older: string, { how, takes, mentions = 
 
 /** One citation as a sentence, with what was taken. */
 export function stepInWords(citation: Citation, labels: ReadonlyMap<string, string>): Step {
-  const { citing, cited, takes = null } = citation;
+  const { citing, cited, quote } = citation;
+  const takes = citation.takes ?? (quote === undefined ? null : quoteInWords(quote));
   return { citing, cited, says: descentSentence(labels.get(citing)!, labels.get(cited)!, citation), takes };
 }
 
 /** "extends it: its chains, now read at every node and not only the tail" */
-export function statedReason({ how, takes }: Influence): string | undefined {
+export function statedReason({ how, takes, quote }: Influence): string | undefined {
+  if (takes === undefined && quote !== undefined) return `cites it: ${quoteInWords(quote)}`;
   if (how === undefined) return takes;
   // What a paper only names is said in a sentence of its own: "named as another store of small values".
   if (takes === undefined || how === 'background') return takes ?? words[how]('it');

@@ -12,6 +12,7 @@ import { recordsOfNobody, removeEvidence } from '../prune.ts';
 /** The demo's record keys and its list's origin begin with this. */
 const prefix = 'bundled:';
 const source = 'bundled';
+const collectionJob = `ingest:${collectionInput(source)}`;
 /** The journal's lines of the demo get this kind, so that they no longer count as ingested. */
 const removedKind = 'demo-removed';
 
@@ -38,6 +39,10 @@ export async function removeDemo(stores: Stores, { onEvent, signal }: IngestOpti
   onEvent?.({ type: 'stage', stage: 'merge', done: 0, total: 1 });
   await stores.library.transaction(async (library) => {
     if (hasDemo(library)) await removeFrom(library);
+    const time = new Date().toISOString();
+    library.putJobs([
+      { id: collectionJob, kind: removedKind, status: 'done', startedAt: time, finishedAt: time, detail: '{}' },
+    ]);
     signal?.throwIfAborted();
   });
   onEvent?.({ type: 'stage', stage: 'merge', done: 1, total: 1 });
@@ -47,7 +52,7 @@ export async function removeDemo(stores: Stores, { onEvent, signal }: IngestOpti
 async function removeFrom(library: Library): Promise<void> {
   // These are for `prune`, which asks first.
   const orphans = new Set(recordsOfNobody(library));
-  const isDemoJob = (id: string) => id.startsWith(`ingest:${prefix}`) || id === `ingest:${collectionInput(source)}`;
+  const isDemoJob = (id: string) => id.startsWith(`ingest:${prefix}`) || id === collectionJob;
   library.putJobs(library.jobs('ingest').flatMap((job) => (isDemoJob(job.id) ? { ...job, kind: removedKind } : [])));
   await removeEvidence(library, { removed: library.lists.all().filter(isDemoList) });
   const unlisted = library.graph.recordsBeyond(new Set(library.graph.listed()));

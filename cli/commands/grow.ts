@@ -1,0 +1,76 @@
+/** `stemma expand`, `stemma update` and `stemma demo`. */
+import type { Config } from '../../app/config.ts';
+import { expandPapers, type GrowOptions, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import { bundledPlan, executePlan } from '../../app/ingest-plan.ts';
+import { printable } from '../../app/printable.ts';
+import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { namedPaper } from '../../graph/index.ts';
+import { hasDemo, type IngestOptions, type IngestReport, removeDemo, type Stores } from '../../ingest/index.ts';
+import { withEngine } from '../run/asking.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { withProgress } from '../run/ingesting.ts';
+import { describeExpansion, describeUpdate } from '../text/growth-text.ts';
+import { counted, describeReport } from '../text/report.ts';
+
+interface Options extends Overrides, Pick<GrowOptions, 'sources' | 'refresh'> {
+  readonly json?: boolean;
+}
+
+export async function expandCommand(
+  names: readonly string[],
+  options: Options & { readonly citations?: number; readonly references?: boolean },
+): Promise<void> {
+  const ids = await withEngine(options, async (engine) => {
+    // An imported paper's id may be any text.
+    const known = await engine.store.resolve(names);
+    return Promise.all(names.map(async (name) => known.get(name) ?? (await namedPaper(engine, name)).id));
+  });
+  const report = await run(options, (config, stores, hooks) =>
+    expandPapers(config, stores, ids, { ...options, ...hooks }),
+  );
+  printGrowth(options, report, describeExpansion(report));
+}
+
+export async function updateCommand(options: Options): Promise<void> {
+  const report = await run(options, (config, stores, hooks) => updatePapers(config, stores, { ...options, ...hooks }));
+  printGrowth(options, report, describeUpdate(report));
+}
+
+export async function addDemoCommand(options: Options): Promise<void> {
+  const report = await run({ ...options, create: true }, async ({ home }, stores, hooks) =>
+    executePlan(stores, await bundledPlan(), { ...hooks, home, always: true }),
+  );
+  print(options, report, describeReport(report!).trimEnd());
+}
+
+export async function removeDemoCommand(options: Options): Promise<void> {
+  const report = await run({ ...options, create: true }, async (_, stores, hooks) => ({
+    removed: hasDemo(stores.library),
+    ...(await removeDemo(stores, hooks)),
+  }));
+  const done = report.removed ? 'Removed the demo' : 'The demo is not in this graph';
+  print(options, report, `${done}. The graph has ${counted(report.papers, 'paper')}. To add it: stemma demo add`);
+}
+
+async function run<T>(
+  options: Options & { readonly create?: boolean },
+  work: (config: Config, stores: Stores, hooks: Required<IngestOptions>) => Promise<T>,
+): Promise<T> {
+  const config = configure(options);
+  const stores = await openStores(config, { create: options.create === true });
+  try {
+    return await withProgress(options.json === true, (hooks) => work(config, stores, hooks));
+  } finally {
+    await closeStores(stores);
+  }
+}
+
+function printGrowth(options: Options, report: Noted<IngestReport>, text: string): void {
+  print(options, report, text);
+  if (options.json !== true) process.stderr.write(printable(report.notes.map((note) => `${note}\n`).join('')));
+  if (isIncomplete(report)) process.exitCode = exitCodes.partsMissing;
+}
+
+function print({ json }: Options, report: unknown, text: string): void {
+  process.stdout.write(`${json === true ? JSON.stringify(report) : printable(text)}\n`);
+}

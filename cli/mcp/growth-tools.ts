@@ -1,0 +1,67 @@
+/** The tools that use the network and add to the graph. They never remove anything. */
+import type { McpServer, ServerContext } from '@modelcontextprotocol/server';
+import { z } from 'zod';
+import type { Config } from '../../app/config.ts';
+import { expandPapers, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import { expandOptions } from '../../graph/answers/growth.ts';
+import { type Engine, namedPaper } from '../../graph/index.ts';
+import type { IngestOptions, IngestReport, Stores } from '../../ingest/index.ts';
+import { describeExpansion, describeUpdate } from '../text/growth-text.ts';
+import { outcome, replied, type Told } from './outcome.ts';
+
+const shared = {
+  outputSchema: outcome(z.looseObject({}).describe('As the command of the same name prints it with --json')),
+  annotations: { readOnlyHint: false, destructiveHint: false, openWorldHint: true },
+};
+
+export function addGrowthTools(server: McpServer, engine: Engine, config: Config, stores: Stores): void {
+  const expand = {
+    ...shared,
+    title: 'Fetch more around a paper',
+    description:
+      'Adds papers that cite a paper of this graph, its references, or without options both. Use it when an answer says that only some are here, then ask again.',
+    inputSchema: expandOptions.extend({
+      paper: z.string().trim().min(1).max(500).describe('Name, title or identifier'),
+    }),
+  };
+  server.registerTool('expand', expand, ({ paper, ...options }, context) =>
+    replied(async () => {
+      const { id } = await namedPaper(engine, paper);
+      const report = await expandPapers(config, stores, [id], { ...options, ...hooksOf(context) });
+      return told(report, describeExpansion(report));
+    }),
+  );
+  const update = {
+    ...shared,
+    title: 'Check for new citing papers',
+    description: "Fetches and lists the papers that have cited the user's listed papers since the last check.",
+    inputSchema: z.strictObject({}),
+  };
+  server.registerTool('update', update, (_, context) =>
+    replied(async () => {
+      const report = await updatePapers(config, stores, hooksOf(context));
+      return told(report, describeUpdate(report));
+    }),
+  );
+}
+
+/** Reports the stages to a client that asked for progress. */
+function hooksOf({ mcpReq }: ServerContext): Required<IngestOptions> {
+  const progressToken = mcpReq._meta?.progressToken;
+  let progress = 0;
+  return {
+    signal: mcpReq.signal,
+    onEvent: (event) => {
+      if (progressToken === undefined || event.type !== 'stage') return;
+      const params = { progressToken, progress: ++progress, message: event.stage };
+      // A client that has left misses nothing.
+      mcpReq.notify({ method: 'notifications/progress', params }).catch(() => {});
+    },
+  };
+}
+
+function told(report: Noted<IngestReport>, text: string): Told {
+  const status = isIncomplete(report) && report.changed.citations === 0 ? 'not-known' : 'answered';
+  const why = isIncomplete(report) ? { why: report.notes.join(' ') } : {};
+  return { text: [text, ...report.notes].join('\n'), outcome: { status, ...why, answer: report } };
+}

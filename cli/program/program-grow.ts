@@ -1,0 +1,53 @@
+/** The `expand`, `update` and `demo` commands with their options. */
+import type { Command } from 'commander';
+import { storeOption } from './store-option.ts';
+
+const commands = () => import('../commands/grow.ts');
+const jsonOption = ['--json', 'progress and result as JSON lines'] as const;
+const sourcesOption = ['--sources <names...>', 'which sources to ask (default: all)'] as const;
+
+export function addGrowth(program: Command): void {
+  program
+    .command('expand')
+    .argument('<papers...>', 'papers of the graph: short names, titles, ids, DOIs')
+    .description('fetch more of the papers that cite a paper, and its references')
+    .option('--citations <count>', 'add this many citing papers, the most cited first (at most 1000)', Number)
+    .option('--references', 'fetch the papers that it cites')
+    .option('--refresh', 'ignore cached answers')
+    .option(...sourcesOption)
+    .option(...jsonOption)
+    .option(...storeOption)
+    .addHelpText(
+      'after',
+      '\nWithout options it fetches the references and 100 more citing papers.\n\nExamples:\n  stemma expand 10.1126/science.1225829\n  stemma expand Raft Paxos --citations 300\n',
+    )
+    .action(async (papers, options) => (await commands()).expandCommand(papers, options));
+  program
+    .command('update')
+    .description('fetch and show what has newly cited the papers of your lists')
+    .option(...sourcesOption)
+    .option(...jsonOption)
+    .option(...storeOption)
+    .addHelpText('after', '\nExample:\n  stemma update\n')
+    .action(async (options) => (await commands()).updateCommand(options));
+}
+
+export function addDemo(program: Command): void {
+  const demo = program
+    .command('demo')
+    .description('add or remove the bundled field, distributed systems')
+    .addHelpText('after', '\nExamples:\n  stemma demo remove\n  stemma demo add\n');
+  const subcommand = (name: string, description: string) =>
+    demo
+      .command(name)
+      .description(description)
+      .option(...jsonOption)
+      .option(...storeOption)
+      .addHelpText('after', `\nExample:\n  stemma demo ${name}\n`);
+  subcommand('add', 'add the bundled list and collection; needs no network').action(async (_, command: Command) =>
+    (await commands()).addDemoCommand(command.optsWithGlobals()),
+  );
+  subcommand('remove', 'remove them; papers on your own lists stay with their references').action(
+    async (_, command: Command) => (await commands()).removeDemoCommand(command.optsWithGlobals()),
+  );
+}

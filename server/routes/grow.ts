@@ -1,0 +1,55 @@
+/** Jobs that change the graph without a list: expanding a paper, checking for new citing papers, the demo. */
+import { z } from 'zod';
+import { expandDirections, expandOptions } from '../../graph/answers/growth.ts';
+import { hasDemo } from '../../ingest/index.ts';
+import { type AnyRoute, route } from '../http/route.ts';
+import { runningJob } from '../schemas/jobs.ts';
+import { noQuery, paperParams } from '../schemas/parameters.ts';
+
+const job = { method: 'post', writes: true, query: noQuery, response: runningJob } as const;
+
+export const growRoutes: readonly AnyRoute[] = [
+  route({
+    ...job,
+    path: '/api/papers/{id}/expand',
+    summary: 'Fetch more papers that cite it, its references, or without options both; the answer is the job',
+    example: '/api/papers/10.1145%2F279227.279229/expand',
+    params: paperParams,
+    body: expandOptions.meta({ id: 'Expansion' }),
+    handle: async ({ params, body }, { engine, jobs }) => {
+      const { id, title } = await engine.paper(params.id);
+      return jobs.start({ kind: 'expand', paper: id, ...expandDirections(body) }, `Expand ${title}`);
+    },
+  }),
+  route({
+    ...job,
+    path: '/api/update',
+    summary: 'Fetch what has newly cited the listed papers; the answer is the job, whose report has `newPapers`',
+    example: '/api/update',
+    handle: async (_, { jobs }) => jobs.start({ kind: 'update' }, 'Check for new citing papers'),
+  }),
+  route({
+    method: 'get',
+    path: '/api/demo',
+    summary: 'Whether the graph has the demo',
+    example: '/api/demo',
+    query: noQuery,
+    response: z
+      .strictObject({ present: z.boolean().nullable().describe('Null on a server without the library') })
+      .meta({ id: 'Demo' }),
+    handle: async (_, { library }) => ({ present: library === null ? null : hasDemo(library) }),
+  }),
+  demoRoute('add', 'Add the demo'),
+  demoRoute('remove', 'Remove the demo'),
+];
+
+function demoRoute(action: 'add' | 'remove', title: string): AnyRoute {
+  const path = `/api/demo/${action}`;
+  return route({
+    ...job,
+    path,
+    summary: `${title}; the answer is the job`,
+    example: path,
+    handle: async (_, { jobs }) => jobs.start({ kind: 'demo', action }, title),
+  });
+}
