@@ -1,8 +1,12 @@
 /** What sources say, before it is decided which of it is about one work: the only input of a merge. */
+import { identifierKeys } from '../graph/model/identifiers.ts';
 import type { Author, PaperRecord, ReferenceString } from '../graph/model/paper.ts';
 
 /** A record that has not been given to a work yet. */
-export type SourceRecord = Omit<PaperRecord, 'paper'>;
+export type SourceRecord = Omit<PaperRecord, 'paper'> & {
+  /** Further identifier keys that the source says name this work, sorted: merged ids, redirected DOIs, other versions. */
+  readonly aliases?: readonly string[];
+};
 
 /** A line of a record's reference list that has not been given to a work yet. */
 export type SourceReference = Omit<ReferenceString, 'paper' | 'rule' | 'confidence'>;
@@ -14,4 +18,17 @@ export interface Evidence {
 
 export function authorNames(authors: readonly Author[]): string[] {
   return authors.map(({ name }) => name);
+}
+
+/** Every identifier key that leads to a record: its own, then its aliases. */
+export function recordKeys({ identifiers, aliases = [] }: SourceRecord): string[] {
+  return [...identifierKeys(identifiers), ...aliases];
+}
+
+/** Adds those of the keys that do not lead to the record yet. */
+export function withAliases(record: SourceRecord, keys: readonly string[] = []): SourceRecord {
+  const added = keys.filter((key) => !recordKeys(record).includes(key));
+  return added.length === 0
+    ? record
+    : { ...record, aliases: [...new Set([...(record.aliases ?? []), ...added])].sort() };
 }

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../graph/model/group-by.ts';
 import type { Connection } from '../../graph/sqlite/connection.ts';
 import { chunks, idList } from '../../graph/sqlite/documents.ts';
-import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
+import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../evidence.ts';
 import type { Decided } from '../works/clusters.ts';
 import { type Form, FormReader } from '../works/forms.ts';
 import { type MergedChange, mergeChange } from '../works/merge-changes.ts';
@@ -101,7 +101,9 @@ export class EvidenceRows {
       const stored = this.#records.records(keys);
       const printed = this.#records.strings(keys);
       for (const key of keys) {
-        const [before, after] = [stored.get(key), wanted.get(key)];
+        const [before, fetched] = [stored.get(key), wanted.get(key)];
+        // A source shows some aliases only when it is asked for them, so they outlive a newer record.
+        const after = fetched && withAliases(fetched, before?.aliases);
         if (before !== undefined && (goes.has(key) || (after !== undefined && !isSame(before, after))))
           part.removed.records.push(before);
         if (after !== undefined && !goes.has(key) && !isSame(before, after)) part.added.records.push(after);

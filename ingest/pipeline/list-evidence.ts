@@ -1,5 +1,5 @@
 /** What a list itself says of works: its entries print them as a bibliography does, and a person may have said what they mean. */
-import { identifierKeys, parseIdentifier, type Scheme } from '../../graph/model/identifiers.ts';
+import { identifierKeys, idSchemes, parseIdentifier, type Scheme } from '../../graph/model/identifiers.ts';
 import { scholarlyKinds } from '../../graph/model/reading-list.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { EntryDecision } from '../library/decisions.ts';
@@ -49,10 +49,15 @@ export function evidenceOfList(
         records.push(mention.references === undefined ? record : { ...record, referencesStatus: 'known' });
         for (const [index, reference] of (mention.references ?? []).entries())
           cited.push({ record: record.key, order: index + 1, ...reference });
-      } else if (identifierKeys(mention.identifiers).length > 0) print(toReference(item, mention));
+      } else if (makesStub(mention)) print(toReference(item, mention));
     }
   }
   return { records, references: references.concat(cited) };
+}
+
+/** A PMID or the like without a title would make a paper with neither name nor id: the line waits for a source instead. */
+function makesStub({ title, identifiers }: PaperMention): boolean {
+  return title === '' ? idSchemes.some((scheme) => scheme in identifiers) : identifierKeys(identifiers).length > 0;
 }
 
 function toRecord(key: string, record: NonNullable<PaperMention['record']>, provenance: string): SourceRecord {

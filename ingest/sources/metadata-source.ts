@@ -99,6 +99,8 @@ export interface MetadataSource {
    * @param works the keys of each
    */
   influence?(works: readonly (readonly LookUpKey[])[], signal?: AbortSignal): Promise<Evidence>;
+  /** Keeps title searches from spending the budget that the references and citing works of so many papers need. */
+  reserveFor?(papers: number): void;
   /** Questions that stayed without an answer so far; a source that cannot answer does not throw, it says so here. */
   problems?(): readonly SourceProblem[];
   /** What came and could not be used, counted by reason. */

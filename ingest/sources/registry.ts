@@ -12,9 +12,11 @@ import { type Clock, systemClock } from './http/clock.ts';
 import { networkTransport, type Transport } from './http/transport.ts';
 import type { MetadataSource } from './metadata-source.ts';
 import { openAlex } from './openalex/registration.ts';
+import { openCitations } from './opencitations/registration.ts';
 import type { SourceRegistration } from './registration.ts';
 import { semanticScholar } from './semantic-scholar/registration.ts';
 import { type SourceName, sourceNames } from './source-names.ts';
+import { unpaywall } from './unpaywall/registration.ts';
 
 const bySource: Readonly<Record<SourceName, SourceRegistration>> = {
   openalex: openAlex,
@@ -23,6 +25,8 @@ const bySource: Readonly<Record<SourceName, SourceRegistration>> = {
   s2: semanticScholar,
   arxiv,
   dblp,
+  opencitations: openCitations,
+  unpaywall,
 };
 
 export const registrations: readonly SourceRegistration[] = sourceNames.map((name) => bySource[name]);

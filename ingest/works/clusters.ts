@@ -8,10 +8,11 @@ import { type Comparable, compareDescriptions, haveDifferentSubtitles, type Verd
 import type { Form } from './forms.ts';
 import type { Pair } from './pairs.ts';
 import { haveOpposedIdentifiers, isTellingAlone, recordRule } from './record-rules.ts';
-import { identityKeys, wordsKey } from './shared-keys.ts';
+import { ownKeys, wordsKey } from './shared-keys.ts';
+import { statedPairs } from './stated-pairs.ts';
 import { titleSimilarity } from './title-similarity.ts';
 
-export type JoinRule = Pair['rule'] | 'identifier' | 'title-id' | 'same-as';
+export type JoinRule = Pair['rule'] | 'identifier' | 'stated' | 'title-id' | 'same-as';
 
 /** A printed form that fits two different works equally well; it is kept apart from both. */
 export interface Ambiguity {
@@ -50,6 +51,7 @@ export function clusterForms(
 ): Clusters {
   const groups = new Groups(forms, decided);
   groups.joinBy((form) => identifierKeys(form.identifiers), 'identifier');
+  groups.joinStated();
   groups.joinBy(
     ({ titleId, wholeString }) => (wholeString === null ? [titleId] : [titleId, wordsKey(wholeString)]),
     'title-id',
@@ -141,10 +143,20 @@ class Groups {
     });
   }
 
+  joinStated(): void {
+    for (const [a, b] of statedPairs(this.#forms)) {
+      const others = this.#membersOf(b);
+      const isHeldApart = this.#membersOf(a).some((one) =>
+        others.some((other) => this.#isDecidedDifferent(one, other)),
+      );
+      if (!isHeldApart && this.#isBelievable(a, b)) this.#join(a, b, 'stated');
+    }
+  }
+
   joinDecided(): void {
     const byKey = new Map<string, number>();
     this.#forms.forEach((form, at) => {
-      for (const key of identityKeys(form)) if (!byKey.has(key)) byKey.set(key, at);
+      for (const key of ownKeys(form)) if (!byKey.has(key)) byKey.set(key, at);
     });
     for (const [one, other] of this.#decided.same) {
       const a = byKey.get(one);
@@ -278,7 +290,7 @@ function spokesman(members: readonly Form[]): Form {
 /** Whether a person said that the two are not one work. */
 export function areDecidedDifferent(a: Form, b: Form, { different }: Pick<Decided, 'different'>): boolean {
   if (different.length === 0) return false;
-  const [ofA, ofB] = [identityKeys(a), identityKeys(b)];
+  const [ofA, ofB] = [ownKeys(a), ownKeys(b)];
   return different.some(
     ([one, other]) => (ofA.includes(one) && ofB.includes(other)) || (ofA.includes(other) && ofB.includes(one)),
   );

@@ -125,6 +125,7 @@ function toAliases(works: readonly Work[]): Alias[] {
 /** How often a rule was right where its merges were read by people; shown as the confidence of a reference. */
 export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
   identifier: 1,
+  stated: 1,
   'same-as': 1,
   'title-id': 1,
   printed: 1,

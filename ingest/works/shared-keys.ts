@@ -22,7 +22,12 @@ export const edgeLetters = 18;
 const longestString = 100;
 
 /** Forms that share one of these are one work unless something speaks against it. */
-export function identityKeys({ record, identifiers, titleId, wholeString }: Form): string[] {
+export function identityKeys(form: Form): string[] {
+  return [...ownKeys(form), ...(form.record?.aliases ?? [])];
+}
+
+/** The keys by which a decision names a form. */
+export function ownKeys({ record, identifiers, titleId, wholeString }: Form): string[] {
   const keys = [...identifierKeys(identifiers), titleId];
   if (record !== undefined) keys.push(record.key);
   if (wholeString !== null) keys.push(wordsKey(wholeString));

@@ -32,7 +32,9 @@ export function toWork(forms: readonly Form[], isOwned: (key: string) => boolean
   const preferred = records[0] ?? mostPrinted(forms);
   const paper =
     records.length > 0 ? fullPaper(records, forms, preferred, isOwned) : stubPaper(forms, preferred, isOwned);
-  const aliases = new Set(forms.flatMap((form) => [...identifierKeys(form.identifiers), form.titleId]));
+  const aliases = new Set(
+    forms.flatMap((form) => [...identifierKeys(form.identifiers), ...(form.record?.aliases ?? []), form.titleId]),
+  );
   aliases.delete(paper.id);
   return { paper, forms, preferred, aliases: [...aliases].sort() };
 }

@@ -10,11 +10,15 @@ import { publicationsByTitle } from '../../ingest/sources/dblp/requests.ts';
 import type { ApiRequest } from '../../ingest/sources/http/api-request.ts';
 import { mapWorks as mapOpenAlex } from '../../ingest/sources/openalex/mapping.ts';
 import { workByDoi as openAlexWork } from '../../ingest/sources/openalex/requests.ts';
+import { mapMetadata } from '../../ingest/sources/opencitations/mapping.ts';
+import { metadataOf } from '../../ingest/sources/opencitations/requests.ts';
 import { mapBatch } from '../../ingest/sources/semantic-scholar/mapping.ts';
 import { papersByIds } from '../../ingest/sources/semantic-scholar/requests.ts';
 import type { MappedRecord } from '../../ingest/sources/shared/api-source.ts';
 import { doiOfArxivId, type Mapped, type MappingContext } from '../../ingest/sources/shared/record-parts.ts';
 import type { SourceName } from '../../ingest/sources/source-names.ts';
+import { mapAnswer } from '../../ingest/sources/unpaywall/mapping.ts';
+import { openCopiesOf } from '../../ingest/sources/unpaywall/requests.ts';
 
 /** Papers that every host of their kind has. */
 export interface ProbePapers {
@@ -61,5 +65,7 @@ export function probesOf({ doi, title, author, arxiv }: ProbePapers): Readonly<R
     s2: { ...plain, request: papersByIds([`DOI:${doi}`]), map: mapBatch, hasReferences: true },
     arxiv: { ...plain, request: entriesByIds([arxiv]), map: (xml, context) => mapFeed(String(xml), context) },
     dblp: { ...plain, request: publicationsByTitle({ title, authors: [author], year: null }, 5)!, map: mapHits },
+    opencitations: { ...plain, request: metadataOf([doi]), map: mapMetadata },
+    unpaywall: { ...plain, request: openCopiesOf(doi), map: mapAnswer },
   };
 }

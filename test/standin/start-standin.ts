@@ -9,15 +9,17 @@ import { selfSignedCertificate } from './http/certificate.ts';
 import { elsewhereHandler } from './http/elsewhere.ts';
 import { handlerOf, type ListenerSetting, type Listening, listen } from './http/listener.ts';
 import type { LogEntry } from './http/messages.ts';
-import type { Service, ServiceSetting } from './http/service.ts';
+import type { Conditions, Service, ServiceSetting } from './http/service.ts';
 import { arxivService } from './services/arxiv.ts';
 import { crossrefService } from './services/crossref.ts';
 import { dataciteService } from './services/datacite.ts';
 import { dblpService } from './services/dblp.ts';
 import { openalexService } from './services/openalex.ts';
+import { openCitationsService } from './services/opencitations.ts';
 import { s2Service } from './services/s2.ts';
+import { unpaywallService } from './services/unpaywall.ts';
 
-export interface StandinOptions {
+export interface StandinOptions extends Conditions {
   readonly corpus: Corpus;
   /** The system's unless given. */
   readonly clock?: Clock;
@@ -27,8 +29,6 @@ export interface StandinOptions {
   readonly holes?: boolean;
   /** Share of keyless requests to Semantic Scholar that are refused because the pool is full; 0.05 unless given. */
   readonly crowding?: number;
-  /** arXiv answers 429 to everybody; false unless given. */
-  readonly isArxivFull?: boolean;
   /** The key that services with keys accept. OpenAlex calls one that begins with `new-` not activated. */
   readonly key?: string;
   /** Whether the services listen a second time, with a certificate that nobody trusts. */
@@ -58,10 +58,12 @@ const makers: Readonly<Record<SourceName, (setting: ServiceSetting) => Service>>
   s2: s2Service,
   arxiv: arxivService,
   dblp: dblpService,
+  opencitations: openCitationsService,
+  unpaywall: unpaywallService,
 };
 
 export async function startStandin(options: StandinOptions): Promise<Standin> {
-  const { corpus, clock = systemClock, crowding = 0.05, key = 'standin-key', isArxivFull = false } = options;
+  const { clock = systemClock, crowding = 0.05, key = 'standin-key' } = options;
   const origins = new Map<string, string>();
   const log: LogEntry[] = [];
   let faults = options.faults === undefined ? null : new Faults(options.faults);
@@ -72,7 +74,7 @@ export async function startStandin(options: StandinOptions): Promise<Standin> {
     elsewhere: () => origins.get('elsewhere')!,
   };
   const holes = new Holes(options.holes ?? true);
-  const services = sourceNames.map((name) => makers[name]({ corpus, key, holes, crowding, isArxivFull }));
+  const services = sourceNames.map((name) => makers[name]({ ...options, key, holes, crowding }));
   const listening: Listening[] = [];
   const open = async (name: string, ...how: Parameters<typeof listen>): Promise<void> => {
     const listener = await listen(...how);

@@ -39,6 +39,7 @@ export const evidence: fc.Arbitrary<Evidence> = fc
         authors: someAuthors,
         year: someYear,
         identifiers: someIdentifiers,
+        aliases: fc.constantFrom([], [], [], ['doi:10.1/b'], ['doi:10.1/c']),
       }),
       { maxLength: 6 },
     ),

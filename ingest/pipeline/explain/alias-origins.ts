@@ -1,7 +1,6 @@
 /** Which other ids lead to a work, and who gave them to it. */
-import { identifierKeys } from '../../../graph/model/identifiers.ts';
+import { identityKeys } from '../../works/shared-keys.ts';
 import type { PaperEvidence } from './field-origins.ts';
-import { keysOf } from './join-forms.ts';
 
 export interface AliasOrigin {
   readonly alias: string;
@@ -12,10 +11,10 @@ export interface AliasOrigin {
 
 export function aliasOrigins(aliases: readonly string[], { forms }: PaperEvidence): AliasOrigin[] {
   return [...aliases].sort().map((alias) => {
-    const having = forms.filter((form) => keysOf(form).has(alias));
+    const having = forms.filter((form) => identityKeys(form).includes(alias));
     const records = having.flatMap(({ record }) => (record === undefined ? [] : [record.key]));
     const strings = having.reduce((sum, form) => sum + form.strings, 0);
-    const isIdentifier = having.some(({ identifiers }) => identifierKeys(identifiers).includes(alias));
+    const isIdentifier = having.some(({ titleId }) => titleId !== alias);
     return {
       alias,
       from: [...records, ...(strings === 0 ? [] : [`${strings} string${strings === 1 ? '' : 's'}`])],

@@ -4,6 +4,7 @@ import { compareDescriptions } from '../../works/compare.ts';
 import type { Form } from '../../works/forms.ts';
 import { recordRule } from '../../works/record-rules.ts';
 import { ruleInWords } from '../../works/rules-in-words.ts';
+import { identityKeys } from '../../works/shared-keys.ts';
 import { decidedOf, type StoredDecided } from './stored-decided.ts';
 
 export interface Tie {
@@ -64,6 +65,9 @@ function linkOf(form: Form, other: Form, { decided, storedRule }: Context): Link
   if (said !== undefined) return { rule: 'same-as', strength: 6, detail: `, in the decisions of list ${said.list}` };
   const shared = identifierKeys(form.identifiers).filter((key) => keysOf(other).has(key));
   if (shared.length > 0) return { rule: 'identifier', strength: 5, detail: `: ${shared.join(', ')}` };
+  const claimed = (by: Form, of: Form) => by.record?.aliases?.filter((key) => identityKeys(of).includes(key)) ?? [];
+  const [stated] = [...claimed(form, other), ...claimed(other, form)];
+  if (stated !== undefined) return { rule: 'stated', strength: 4.5, detail: `: ${stated}` };
   if (form.titleId === other.titleId) return { rule: 'title-id', strength: 4, detail: '' };
   const verdict = compareDescriptions(form.comparable, other.comparable);
   const rule = recordRule(form, other, verdict);

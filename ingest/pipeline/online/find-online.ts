@@ -81,6 +81,7 @@ export async function findOnline(
   }
   lookUp(1, 2);
   const open = mentions.filter((one) => isOpen(one, known, found));
+  for (const source of sources) source.reserveFor?.(mentions.length);
   const search = await searchTitles(open, sources, asking, stage('search'));
   // In the order of the list, whoever was answered first.
   const searched = open.flatMap(({ mention }) => {

@@ -3,7 +3,7 @@
  * at the last depth get records; of their own lists only what leads to works of the run is kept, which costs nothing and
  * shows how they hang together.
  */
-import { type Identifiers, identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifierKeys } from '../../../graph/model/identifiers.ts';
 import { authorNames, type SourceRecord, type SourceReference } from '../../evidence.ts';
 import type { PendingReference } from '../../library/pending-references.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
@@ -122,11 +122,12 @@ function keyFor({ capabilities, name }: MetadataSource, identifiers: Identifiers
 /** An entry that prints something stays as printed; one that is an identifier alone takes the words of its record. */
 function withTitle(entry: SourceReference, found: FoundWorks): SourceReference | null {
   if (!isNameless(entry)) return entry;
-  const [record] = idSchemes.flatMap((scheme) =>
-    entry.identifiers[scheme] === undefined ? [] : found.withKey(`${scheme}:${entry.identifiers[scheme]}`).sort(byKey),
-  );
+  const keys = identifierKeys(entry.identifiers);
+  const [record] = keys.flatMap((key) => found.withKey(key).sort(byKey));
   if (record === undefined) return null;
-  return { ...entry, ...referenceTo(record, entry.record, entry.order), identifiers: entry.identifiers };
+  const named = { ...entry, ...referenceTo(record, entry.record, entry.order) };
+  // A merged id gives way to that of its survivor.
+  return keys.some((key) => record.aliases?.includes(key)) ? named : { ...named, identifiers: entry.identifiers };
 }
 
 /** A reference that prints the cited record's words, and the id that its own source gave it. */

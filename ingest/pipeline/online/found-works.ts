@@ -1,6 +1,5 @@
 /** What sources have said so far in a run: records, their reference lists, and which keys lead to them. */
-import { identifierKeys } from '../../../graph/model/identifiers.ts';
-import type { SourceRecord, SourceReference } from '../../evidence.ts';
+import { recordKeys, type SourceRecord, type SourceReference } from '../../evidence.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 
@@ -12,7 +11,7 @@ export class FoundWorks {
   add(record: SourceRecord, source: MetadataSource, forKey?: LookUpKey): void {
     this.records.set(record.key, record);
     this.#sourceOf.set(record.key, source);
-    for (const key of [...identifierKeys(record.identifiers), ...(forKey === undefined ? [] : [forKey])]) {
+    for (const key of [...recordKeys(record), ...(forKey === undefined ? [] : [forKey])]) {
       const known = this.#byKey.get(key);
       if (known === undefined) this.#byKey.set(key, new Set([record.key]));
       else known.add(record.key);
@@ -33,7 +32,7 @@ export class FoundWorks {
       for (const record of this.withKey(key)) {
         if (found.has(record.key)) continue;
         found.set(record.key, record);
-        for (const next of identifierKeys(record.identifiers)) {
+        for (const next of recordKeys(record)) {
           if (!seen.has(next)) open.push(next);
           seen.add(next);
         }

@@ -2,7 +2,8 @@
  * Records for identifiers, from the cheapest sources first: those that are always asked, then those for what is still
  * missing. Keys that the answers bring along (a DOI for an arXiv id) are asked for in a second round.
  */
-import { identifierKeys } from '../../../graph/model/identifiers.ts';
+import { identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
+import { recordKeys } from '../../evidence.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { OnFound } from '../line-events.ts';
@@ -27,11 +28,20 @@ export async function identify(
   { found, stages, signal }: Asking,
 ): Promise<void> {
   const always = sources.filter(({ capabilities }) => (capabilities.asked ?? 'always') === 'always');
-  // Twice: what one source knows under an arXiv id, another knows under the DOI that it gives.
-  for (let round = 0; round < 2; round++) {
-    const keys = groups.flatMap((group) => keysOf(group, found));
-    await Promise.all(always.map((source) => lookUp(source, keys, { found, stages, signal })));
-  }
+  const askAll = async () => {
+    await Promise.all(
+      always.map((source) =>
+        lookUp(
+          source,
+          groups.flatMap((group) => keysFor(source, group, found)),
+          { found, stages, signal },
+        ),
+      ),
+    );
+  };
+  await askAll();
+  // Again: what one source knows under an arXiv id, another knows under the DOI that it gives.
+  await askAll();
   for (const source of sources) {
     const { asked = 'always' } = source.capabilities;
     if (asked === 'always') continue;
@@ -45,6 +55,8 @@ export async function identify(
       { found, stages, signal },
     );
   }
+  // Only the later sources know some identifiers, such as corpus ids.
+  await askAll();
 }
 
 async function lookUp(
@@ -62,9 +74,19 @@ async function lookUp(
 }
 
 function keysOf(group: KeyGroup, found: FoundWorks): LookUpKey[] {
-  const known = found.related(group).flatMap(({ identifiers }) => identifierKeys(identifiers));
+  // A preprint leads to its published version, but not the other way round.
+  const known = found
+    .related(group)
+    .flatMap((record) => (record.type === 'article' ? recordKeys(record) : identifierKeys(record.identifiers)));
   // Sorted, since records stand in the order in which hosts happened to answer.
   return [...new Set([...group, ...known.sort()])];
+}
+
+/** A source that has the work already is asked only for keys that may name another version of it. */
+function keysFor(source: MetadataSource, group: KeyGroup, found: FoundWorks): LookUpKey[] {
+  const keys = keysOf(group, found);
+  const hasWork = found.related(group).some((record) => found.sourceOf(record) === source);
+  return hasWork ? keys.filter((key) => idSchemes.some((scheme) => key.startsWith(`${scheme}:`))) : keys;
 }
 
 /** One key is enough where each costs a request or a place in a batch. */

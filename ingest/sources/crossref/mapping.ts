@@ -1,6 +1,6 @@
 /** Crossref's works as records, with their reference lists as the publishers deposited them. Pure. */
 import { z } from 'zod';
-import { parseDoi } from '../../../graph/model/identifiers.ts';
+import { parseDoi, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { Author, PaperType, ReferencesStatus } from '../../../graph/model/paper.ts';
 import type { SourceReference } from '../../evidence.ts';
 import type { MappedRecord } from '../shared/api-source.ts';
@@ -35,6 +35,8 @@ const reference = z.looseObject({
   volume: text,
 });
 
+const related = list(z.looseObject({ id: text, 'id-type': text }));
+
 const work = z.looseObject({
   DOI: text,
   title: list(z.string()),
@@ -56,6 +58,7 @@ const work = z.looseObject({
   volume: text,
   issue: text,
   page: text,
+  relation: record({ 'is-preprint-of': related, 'has-preprint': related }),
   'updated-by': list(z.looseObject({ type: text })),
 });
 
@@ -105,6 +108,7 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
       type: types[data.type ?? ''] ?? 'document',
       abstract: plainAbstract(data.abstract),
       identifiers: identifiersOf({ doi }),
+      ...versionsOf(data),
       url: null,
       shortNames: [],
       provenance: null,
@@ -126,6 +130,17 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
 function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
   drops.push({ what, reason });
   return null;
+}
+
+/** Its preprints, or the paper that it became. A preprint of several papers is none of them. */
+function versionsOf({ relation }: Work): { aliases?: string[] } {
+  const keysOf = (versions: z.output<typeof related> = []) => {
+    const named = versions.filter((version) => /^(?:doi|arxiv)$/i.test(version['id-type'] ?? ''));
+    return new Set(named.flatMap(({ id }) => parseIdentifier(id ?? '') ?? []));
+  };
+  const published = keysOf(relation?.['is-preprint-of']);
+  const aliases = [...(published.size === 1 ? published : []), ...keysOf(relation?.['has-preprint'])].sort();
+  return aliases.length === 0 ? {} : { aliases };
 }
 
 /** The title with its subtitle, unless the title already holds it. */

@@ -2,7 +2,7 @@
 import type { SourceRecord } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { SourceCapabilities, TitleQuery } from '../metadata-source.ts';
-import { ApiSource, type LookUpRequest } from '../shared/api-source.ts';
+import { ApiSource } from '../shared/api-source.ts';
 import { mapHits } from './mapping.ts';
 import { publicationsByTitle } from './requests.ts';
 
@@ -20,7 +20,7 @@ export class DblpSource extends ApiSource {
     concurrency: 1,
   };
 
-  async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+  override async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
     const request = this.searchRequest(query);
     const answer = request === null ? null : await this.ask('search', [query.title], request, signal);
     if (answer?.status !== 200) return [];
@@ -33,13 +33,7 @@ export class DblpSource extends ApiSource {
       .slice(0, limit);
   }
 
-  protected requestsFor(): LookUpRequest[] {
-    return [];
-  }
-
-  protected searchRequest(query: TitleQuery): ApiRequest | null {
+  protected override searchRequest(query: TitleQuery): ApiRequest | null {
     return publicationsByTitle(query, hits);
   }
-
-  protected async fetchRecords(): Promise<void> {}
 }

@@ -25,11 +25,11 @@ export function failureIn(
   const failure = (reason: FailureReason, what: string, more: { until?: number } = {}) =>
     new SourceFailure(policy.name, reason, `${what} (${status})`, { status, ...more });
   if (isBotChallenge(answer)) return failure('challenge', 'answers programs with a bot challenge');
-  if (answerStatuses.has(status)) return null;
-  if (status === 401 || status === 403) {
+  if (status === 401 || status === 403 || status === policy.refusesWith) {
     const reason = statedReason(body, Object.values(policy.identity?.headers ?? {}));
     return failure('refused', reason === null ? 'refuses to answer' : `refuses: "${reason}"`);
   }
+  if (answerStatuses.has(status)) return null;
   const wait = retryAfter(headers, now) ?? statedWait(body);
   const until = wait === null ? {} : { until: now + wait };
   const isSearch = request.isSearch === true;

@@ -21,6 +21,8 @@ export interface HostPolicy {
   readonly breaker: BreakerPolicy;
   /** Added to each request and known to this host alone; never part of a cache key. */
   readonly identity?: HostIdentity;
+  /** A status besides 401 and 403 with which the host refuses the caller. */
+  readonly refusesWith?: number;
   /** Share of the limit in the host's headers that is used. Default 5/6. */
   readonly headroom?: number;
 }

@@ -110,7 +110,6 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
       ...topicsOf(data),
     },
     ...(references === null ? {} : { references }),
-    ...(typeof data.cited_by_count === 'number' ? { citedBy: data.cited_by_count } : {}),
   };
 }
 
@@ -143,9 +142,13 @@ function mapReferences({ referenced_works }: Work, key: string, drops: Drop[]): 
 function identifiersOfWork(data: Work, id: string): Identifiers {
   const pmid = /^\d+$/.exec(lastSegment(data.ids?.pmid))?.[0];
   const pmcid = /^(?:PMC)?(\d+)$/i.exec(lastSegment(data.ids?.pmcid))?.[1];
+  const [openreview] = data.locations.flatMap(
+    ({ landing_page_url: url }) => /\/\/openreview\.net\/(?:forum|pdf)\?id=([\w-]+)/.exec(url ?? '')?.[1] ?? [],
+  );
   return {
     ...identifiersOf({ doi: data.doi, arxiv: arxivId(data) }),
     openalex: id,
+    ...(openreview === undefined ? {} : { openreview }),
     ...(pmid === undefined ? {} : { pmid }),
     ...(pmcid === undefined ? {} : { pmcid: `PMC${pmcid}` }),
   };

@@ -1,38 +1,21 @@
 /** OpenAlex: the backbone. Single works are free, lists cost a credit, searches ten. */
 import type { SourceRecord } from '../../evidence.ts';
-import type { Answer } from '../http/api-client.ts';
 import type { ApiRequest } from '../http/api-request.ts';
-import { isSourceFailure } from '../http/failure.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-source.ts';
-import { ApiSource, batches, idIn, type LookUpRequest } from '../shared/api-source.ts';
-import { doiOfArxivId } from '../shared/record-parts.ts';
+import { ApiSource, idIn } from '../shared/api-source.ts';
+import { fetchWorks } from '../shared/fetch-works.ts';
 import { repeated } from '../source-planner.ts';
+import { byCopy, byIdentifier } from './look-up.ts';
 import { mapWorks } from './mapping.ts';
-import {
-  arxivIdsInBatch,
-  credits,
-  doisInBatch,
-  fitsFilter,
-  idsInBatch,
-  workByDoi,
-  workById,
-  worksByArxivIds,
-  worksByDois,
-  worksByIds,
-  worksByTitle,
-  worksCiting,
-} from './requests.ts';
+import { worksByTitle, worksCiting } from './requests.ts';
 
-/** So few are asked for one by one, which is free. */
-const fewKeys = 5;
-/** So many credits are kept for searches: fewer works than `manyKeys` are then asked for one by one. */
-const reserve = 100;
-const manyKeys = 200;
+/** What the references and the citing works of one paper cost at most, with default settings. */
+const creditsPerPaper = 3;
 
 export class OpenAlexSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
-    identifiers: ['doi', 'arxiv', 'openalex'],
+    identifiers: ['doi', 'arxiv', 'openalex', 'pmid', 'pmcid', 'acl', 'openreview'],
     knowsNames: false,
     titleSearch: true,
     references: true,
@@ -44,12 +27,17 @@ export class OpenAlexSource extends ApiSource {
     concurrency: 4,
   };
 
-  readonly #citedBy = new Map<string, number>();
+  protected override readonly lookUpMethod = byIdentifier(() => this.client.remainingBudget() !== 0);
+  /** Credits that searches leave. */
+  #reserve = 0;
 
-  async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+  override async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
     const request = this.searchRequest(query, limit);
     const answer = request === null ? null : await this.ask('search', [query.title], request, signal);
-    return answer?.status === 200 ? this.#keepAll(answer.content) : [];
+    if (answer?.status !== 200) return [];
+    const { items, drops } = mapWorks(answer.content, this.context);
+    this.note(drops);
+    return items.map((item) => this.remember(item));
   }
 
   async citations(
@@ -74,88 +62,40 @@ export class OpenAlexSource extends ApiSource {
     return [...found.values()].slice(0, limit);
   }
 
-  protected requestsFor(keys: readonly LookUpKey[]): LookUpRequest[] {
-    const wanted = keys.map((key) => ({ key, ...idOf(key) }));
-    const inBatches = wanted.length > fewKeys && this.#mayList(wanted.length);
-    const isBatched = ({ doi }: { doi?: string }) => inBatches && (doi === undefined || fitsFilter(doi));
-    const ids = wanted.filter(isBatched).flatMap(({ id }) => id ?? []);
-    const dois = wanted.filter(isBatched).flatMap(({ doi }) => doi ?? []);
-    const keysOf = new Map(wanted.map(({ key, id, doi }) => [id ?? doi!, key]));
+  reserveFor(papers: number): void {
+    // Half at most: a paper that is not found has no references to pay for.
+    this.#reserve = Math.min(papers * creditsPerPaper, Math.ceil((this.client.remainingBudget() ?? 0) / 2));
+  }
+
+  protected override requestsFor(keys: readonly LookUpKey[]): ApiRequest[] {
     return [
-      ...wanted.filter((one) => !isBatched(one)).map(({ key }) => ({ keys: [key], request: single(key) })),
-      ...[
-        ...batches(ids, idsInBatch).map((values) => ({ values, request: worksByIds(values) })),
-        ...worksByDois(dois),
-      ].map(({ values, request }) => ({ keys: values.map((value) => keysOf.get(value)!), request })),
+      ...super.requestsFor(keys.filter((key) => !isOnlyCopy(key))),
+      ...super.requestsFor(keys.filter(isOnlyCopy), byCopy),
     ];
   }
 
-  protected searchRequest({ title }: TitleQuery, limit: number): ApiRequest | null {
-    return worksByTitle({ title }, limit);
+  protected override searchRequest({ title }: TitleQuery, limit: number): ApiRequest | null {
+    const request = worksByTitle({ title }, limit);
+    return request && { ...request, reserve: this.#reserve };
   }
 
   /** As many pages as the record's count says; as the limit takes when it says nothing. */
   protected override citationRequests(recordKey: string, limit: number): ApiRequest[] {
-    const counted = Math.min(limit, this.#citedBy.get(recordKey) ?? limit);
+    const counted = Math.min(limit, this.remembered(recordKey)?.reportedCitationCount ?? limit);
     const perPage = Math.min(100, limit);
     return repeated(worksCiting(idIn(recordKey), 1, perPage), Math.max(1, counted / perPage));
   }
 
-  protected async fetchRecords(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void> {
-    await Promise.all(
-      this.requestsFor(keys).map(({ keys: asked, request }) =>
-        request.cost === credits.single ? this.#fetchOne(asked[0]!, signal) : this.#fetchBatch(asked, request, signal),
-      ),
+  protected override async fetchRecords(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void> {
+    await super.fetchRecords(
+      keys.filter((key) => !isOnlyCopy(key)),
+      signal,
     );
-    const missed = keys.filter((key) => key.startsWith('arxiv:') && !this.knows(key));
-    for (const batch of batches(missed, arxivIdsInBatch)) {
-      if (this.#mayList(batch.length)) {
-        this.#keep(batch, await this.ask('look-up', batch, worksByArxivIds(batch.map(idIn)), signal));
-      }
-    }
-  }
-
-  /** Are there credits for lists of so many keys, and some left for searches? Thousands are no questions for singles. */
-  #mayList(keys: number): boolean {
-    const remaining = this.client.remainingBudget();
-    const cost = Math.ceil(keys / doisInBatch) * credits.list;
-    return remaining === null || remaining - cost >= (keys > manyKeys ? 0 : reserve);
-  }
-
-  async #fetchOne(key: LookUpKey, signal: AbortSignal | undefined): Promise<void> {
-    this.#keep([key], await this.ask('look-up', [key], single(key), signal));
-  }
-
-  /** One by one when the day's credits do not pay for a list, which costs nothing, or when a key in it is refused. */
-  async #fetchBatch(keys: readonly LookUpKey[], request: ApiRequest, signal: AbortSignal | undefined): Promise<void> {
-    const outcome = await this.attempt(request, signal);
-    const isSpent = isSourceFailure(outcome) && outcome.reason === 'budget';
-    if (isSpent || (!isSourceFailure(outcome) && outcome.status === 400)) {
-      await Promise.all(keys.map((key) => this.#fetchOne(key, signal)));
-    } else if (isSourceFailure(outcome)) this.noteFailure('look-up', keys, outcome);
-    else this.#keep(keys, outcome);
-  }
-
-  #keep(keys: readonly LookUpKey[], answer: Answer | null): void {
-    // The record does not always show the key that was asked for.
-    if (answer?.status === 200) this.#keepAll(answer.content, keys.length === 1 ? keys[0] : undefined);
-  }
-
-  #keepAll(content: unknown, forKey?: LookUpKey): SourceRecord[] {
-    const { items, drops } = mapWorks(content, this.context);
-    this.note(drops);
-    for (const { record, citedBy } of items) if (citedBy !== undefined) this.#citedBy.set(record.key, citedBy);
-    return items.map((item) => this.remember(item, forKey));
+    const missed = keys.filter((key) => (isOnlyCopy(key) || key.startsWith('arxiv:')) && !this.knows(key));
+    await fetchWorks(missed, this.fetching(byCopy, signal));
   }
 }
 
-function single(key: LookUpKey): ApiRequest {
-  const { id, doi } = idOf(key);
-  return id === undefined ? workByDoi(doi!) : workById(id);
-}
-
-/** OpenAlex's own id, or the DOI under which it may know the key. */
-function idOf(key: LookUpKey): { readonly id?: string; readonly doi?: string } {
-  if (key.startsWith('openalex:')) return { id: idIn(key) };
-  return { doi: key.startsWith('arxiv:') ? doiOfArxivId(idIn(key)) : idIn(key) };
+function isOnlyCopy(key: LookUpKey): boolean {
+  return key.startsWith('openreview:');
 }

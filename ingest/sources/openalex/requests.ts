@@ -4,7 +4,7 @@
  */
 import type { ApiRequest } from '../http/api-request.ts';
 import type { CitingOptions, TitleQuery } from '../metadata-source.ts';
-import { batches, idIn } from '../shared/api-source.ts';
+import { doiInPath, idIn } from '../shared/api-source.ts';
 
 const fields = [
   'id',
@@ -31,51 +31,29 @@ const fields = [
 /** Documented: 100 values in a filter; shorter addresses are safer for DOIs. */
 export const idsInBatch = 100;
 export const doisInBatch = 50;
-/** Two addresses each. */
-export const arxivIdsInBatch = 40;
-const longestFilter = 3500;
 
 export const credits = { single: 0, list: 1, search: 10 } as const;
 
+/** Without it, works of DataCite and of many repositories are left out. */
+const wholeCorpus = ['corpus', 'all'] as const;
+
+/** @param id like `W123`, `pmid:123` or `pmcid:PMC123` */
 export function workById(id: string): ApiRequest {
   return single(id);
 }
 
 export function workByDoi(doi: string): ApiRequest {
-  return single(`doi:${doi.replace(/[^a-z0-9\-._~/:()!$&'*+,=@]/gi, encodeURIComponent)}`);
+  return single(`doi:${doiInPath(doi)}`);
 }
 
 /** @param ids at most `idsInBatch`, like `W123` */
 export function worksByIds(ids: readonly string[]): ApiRequest {
-  return list([['filter', `openalex:${ids.join('|')}`]], hasAnswered);
+  return worksWith('openalex', ids);
 }
 
-/** DOIs in as few requests as the limits allow; only such that `fitsFilter`. */
-export function worksByDois(
-  dois: readonly string[],
-): { readonly values: readonly string[]; readonly request: ApiRequest }[] {
-  return batches(dois, doisInBatch)
-    .flatMap((batch) => (batch.join('%7C').length > longestFilter ? batches(batch, doisInBatch / 5) : [batch]))
-    .map((batch) => ({
-      values: batch,
-      // Works of DataCite and of many repositories stand in lists only when they are asked for.
-      request: list(
-        [
-          ['filter', `doi:${batch.join('|')}`],
-          ['corpus', 'all'],
-        ],
-        hasAnswered,
-      ),
-    }));
-}
-
-/**
- * Works with a copy at arXiv: a published work is filed under its own DOI, and the one of arXiv finds nothing.
- * @param ids at most `arxivIdsInBatch`
- */
-export function worksByArxivIds(ids: readonly string[]): ApiRequest {
-  const addresses = ids.flatMap((id) => [`http://arxiv.org/abs/${id}`, `https://arxiv.org/abs/${id}`]);
-  return list([['filter', `locations.landing_page_url:${addresses.join('|')}`]], hasAnswered);
+/** Works that have one of the values in a field. @param values at most `idsInBatch`, each of which `fitsFilter` */
+export function worksWith(field: string, values: readonly string[]): ApiRequest {
+  return list([['filter', `${field}:${values.join('|')}`], wholeCorpus], hasAnswered);
 }
 
 /** A comma or bar would end the value; it cannot be escaped. */
@@ -107,7 +85,15 @@ export function worksByTitle({ title }: Pick<TitleQuery, 'title'>, limit: number
     ['per_page', String(limit)],
     ['select', fields],
   ] as const;
-  return { kind: 'request', path: '/works', expects: 'json', query, cost: credits.search, isAnswer: hasAnswered };
+  return {
+    kind: 'request',
+    path: '/works',
+    expects: 'json',
+    query,
+    cost: credits.search,
+    isSearch: true,
+    isAnswer: hasAnswered,
+  };
 }
 
 /** What a search takes: wildcards, operators and phrases are 400s or mean something else. At most fifteen words. */
@@ -122,7 +108,13 @@ function searchWords(title: string): string {
 }
 
 function single(id: string): ApiRequest {
-  return { kind: 'request', path: `/works/${id}`, expects: 'json', query: [['select', fields]], cost: credits.single };
+  return {
+    kind: 'request',
+    path: `/works/${id}`,
+    expects: 'json',
+    query: [wholeCorpus, ['select', fields]],
+    cost: credits.single,
+  };
 }
 
 function list(query: readonly (readonly [string, string])[], isAnswer?: (content: unknown) => boolean): ApiRequest {

@@ -239,15 +239,17 @@ function statusOf(references: readonly SourceReference[] | undefined, count: num
   return count !== null && count > references.length ? 'partial' : 'known';
 }
 
-function typeOf({ publicationTypes, externalIds }: Paper): PaperType {
-  for (const type of publicationTypes) if (types[type] !== undefined) return types[type];
+/** Nearly everything is also a `JournalArticle`, in any position, so the more specific type wins. */
+function typeOf({ publicationTypes, externalIds, venue }: Paper): PaperType {
+  const is = (type: string) => publicationTypes.includes(type);
+  // A `Book` that is also an article is a paper in proceedings.
+  if (is('Conference') || externalIds?.DBLP?.startsWith('conf/') || (is('Book') && is('JournalArticle'))) {
+    return 'paper-conference';
+  }
+  if (is('BookSection')) return 'chapter';
+  if (is('Book')) return 'book';
+  if (is('Dataset')) return 'dataset';
+  if (/^(?:a|bio|med)rxiv\b/i.test(venue ?? '')) return 'article';
+  if (is('JournalArticle')) return 'article-journal';
   return externalIds?.ArXiv && !externalIds.DOI ? 'article' : 'document';
 }
-
-const types: Readonly<Record<string, PaperType>> = {
-  Conference: 'paper-conference',
-  Book: 'book',
-  BookSection: 'chapter',
-  Dataset: 'dataset',
-  JournalArticle: 'article-journal',
-};

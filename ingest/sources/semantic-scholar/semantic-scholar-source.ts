@@ -3,11 +3,12 @@
  * `attribution` is said wherever they were used.
  */
 import type { Quote } from '../../../graph/model/citation.ts';
-import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
+import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-source.ts';
-import { ApiSource, batches, idIn, type LookUpRequest } from '../shared/api-source.ts';
+import { ApiSource, batches, idIn } from '../shared/api-source.ts';
+import { fetchWorks, type LookUpMethod } from '../shared/fetch-works.ts';
 import { repeated } from '../source-planner.ts';
 import { mapBatch, mapCitationPage, mapReferencePage, mapSearch } from './mapping.ts';
 import {
@@ -39,9 +40,14 @@ export class SemanticScholarSource extends ApiSource {
     concurrency: 1,
   };
 
+  protected override readonly lookUpMethod = lookUpBy(papersByIds);
   readonly #quotes = new Map<string, Quote>();
 
-  async searchTitle(query: TitleQuery, _limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+  override async searchTitle(
+    query: TitleQuery,
+    _limit: number,
+    signal?: AbortSignal,
+  ): Promise<readonly SourceRecord[]> {
     const answer = await this.ask('search', [query.title], this.searchRequest(query), signal);
     if (answer?.status !== 200) return [];
     const { items, drops } = mapSearch(answer.content, this.context);
@@ -77,14 +83,12 @@ export class SemanticScholarSource extends ApiSource {
 
   async influence(works: readonly (readonly LookUpKey[])[], signal?: AbortSignal): Promise<Evidence> {
     const keys = [...new Set(works.flatMap((own) => own.find((key) => this.understands(key)) ?? []))];
-    const records = new Map<string, SourceRecord>();
-    for (const batch of batches(keys, idsInBatch)) {
-      const answer = await this.ask('references', batch, summariesByIds(batch.map(paperId)), signal);
-      if (answer?.status !== 200) continue;
-      for (const item of mapBatch(answer.content, this.context).items) {
-        if (item !== null) records.set(item.record.key, item.record);
-      }
-    }
+    const summaries = new Map<LookUpKey, SourceRecord>();
+    await fetchWorks(keys, {
+      ...this.fetching(lookUpBy(summariesByIds), signal),
+      onWork: ({ record }, key) => summaries.set(key, withAliases(record, this.remembered(record.key)?.aliases)),
+    });
+    const records = new Map(keys.flatMap((key) => summaries.get(key) ?? []).map((record) => [record.key, record]));
     const references: SourceReference[] = [];
     for (const record of [...records.values()].slice(0, this.#listsInTime())) {
       const list = await this.#listOf(record, signal);
@@ -104,11 +108,7 @@ export class SemanticScholarSource extends ApiSource {
     return Math.floor((longestMs / 1000) * this.client.policy.kinds.request!.perSecond);
   }
 
-  protected requestsFor(keys: readonly LookUpKey[]): LookUpRequest[] {
-    return batches(keys, idsInBatch).map((batch) => ({ keys: batch, request: papersByIds(batch.map(paperId)) }));
-  }
-
-  protected searchRequest(query: TitleQuery): ApiRequest {
+  protected override searchRequest(query: TitleQuery): ApiRequest {
     return paperByTitle(query);
   }
 
@@ -120,8 +120,12 @@ export class SemanticScholarSource extends ApiSource {
     return [citationsOf(idIn(recordKey), 0, Math.min(pageSize, limit))];
   }
 
-  protected async fetchRecords(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void> {
-    for (const { keys: batch } of this.requestsFor(keys)) await this.#fetchBatch(batch, signal);
+  protected override async fetchRecords(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void> {
+    await fetchWorks(keys, {
+      ...this.fetching(this.lookUpMethod, signal),
+      // A list that may not be shown is not there when it is asked for alone, either.
+      onWork: (work, key) => this.remember({ references: [], ...work }, key),
+    });
   }
 
   /** Lists of records that came by search, without references. */
@@ -157,24 +161,24 @@ export class SemanticScholarSource extends ApiSource {
     }
     return [...references.values()];
   }
+}
 
-  async #fetchBatch(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void> {
-    const answer = await this.ask('look-up', keys, papersByIds(keys.map(paperId)), signal);
-    // Too much for one answer is a 400, too.
-    if (answer?.status === 400 && keys.length > 1) {
-      const half = Math.ceil(keys.length / 2);
-      await this.#fetchBatch(keys.slice(0, half), signal);
-      await this.#fetchBatch(keys.slice(half), signal);
-      return;
-    }
-    if (answer?.status !== 200) return;
-    const { items, drops } = mapBatch(answer.content, this.context);
-    this.note(drops.filter(({ reason }) => reason !== 'placeholder'));
-    items.forEach((item, at) => {
-      // A list that may not be shown is not there when it is asked for alone, either.
-      if (item !== null) this.remember({ references: [], ...item }, keys[at]);
-    });
-  }
+function lookUpBy(request: (ids: readonly string[]) => ApiRequest): LookUpMethod {
+  return {
+    single: (key) => request([paperId(key)]),
+    map: mapBatch,
+    statusOf: ({ status, body }) => (status === 400 && /no valid paper ids/i.test(body) ? 404 : status),
+    batch: {
+      group: (keys) => batches(keys, idsInBatch),
+      request: (keys) => ({
+        ...request(keys.map(paperId)),
+        isAnswer: (papers) => Array.isArray(papers) && papers.length === keys.length,
+      }),
+      split: (papers) => papers as unknown[],
+      join: (papers) => papers,
+      isOrdered: true,
+    },
+  };
 }
 
 const prefixes: Readonly<Record<string, string>> = { s2: '', corpusid: 'CorpusId:' };

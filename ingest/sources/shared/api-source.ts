@@ -3,7 +3,7 @@
  * for once, and a question without an answer is noted instead of thrown, so that one host's failure costs only its part.
  */
 import { type IdScheme, identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
-import type { SourceRecord, SourceReference } from '../../evidence.ts';
+import { type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { Answer, ApiClient } from '../http/api-client.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import { isSourceFailure, type SourceFailure } from '../http/failure.ts';
@@ -16,24 +16,15 @@ import type {
   TitleQuery,
 } from '../metadata-source.ts';
 import { plannedAsking, repeated, type SourcePlanner } from '../source-planner.ts';
+import { type Fetching, fetchWorks, type LookUpMethod, lookUpRequests, type MappedRecord } from './fetch-works.ts';
 import type { Drop, MappingContext } from './record-parts.ts';
 
-/** A record with its reference list, when the answer holds one. */
-export interface MappedRecord {
-  readonly record: SourceRecord;
-  readonly references?: readonly SourceReference[];
-  /** How many works cite it, by the answer's count. */
-  readonly citedBy?: number;
-}
-
-/** A request that looks works up, with their keys. */
-export interface LookUpRequest {
-  readonly keys: readonly LookUpKey[];
-  readonly request: ApiRequest;
-}
+export type { MappedRecord };
 
 export abstract class ApiSource implements MetadataSource {
   abstract readonly capabilities: SourceCapabilities;
+  /** Absent when the source looks nothing up. */
+  protected readonly lookUpMethod?: LookUpMethod;
   readonly planner: SourcePlanner;
   protected readonly client: ApiClient;
   protected readonly context: MappingContext;
@@ -82,7 +73,9 @@ export abstract class ApiSource implements MetadataSource {
     return this.#references.get(recordKey) ?? [];
   }
 
-  abstract searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]>;
+  async searchTitle(_query: TitleQuery, _limit: number, _signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+    return [];
+  }
 
   problems(): readonly SourceProblem[] {
     return this.#problems;
@@ -99,10 +92,14 @@ export abstract class ApiSource implements MetadataSource {
   async close(): Promise<void> {}
 
   /** The requests that look these keys up, none of which was asked for before. */
-  protected abstract requestsFor(keys: readonly LookUpKey[]): readonly LookUpRequest[];
+  protected requestsFor(keys: readonly LookUpKey[], method = this.lookUpMethod): ApiRequest[] {
+    return method === undefined ? [] : lookUpRequests(keys, method).map(({ request }) => request);
+  }
 
   /** As a search for a title is; null when the source does not search. */
-  protected abstract searchRequest(query: TitleQuery, limit: number): ApiRequest | null;
+  protected searchRequest(_query: TitleQuery, _limit: number): ApiRequest | null {
+    return null;
+  }
 
   /** Requests for lists that did not come with these records. */
   protected referenceRequests(_records: readonly SourceRecord[]): readonly ApiRequest[] {
@@ -120,7 +117,22 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   /** Asks for these keys, none of which was asked for before, and remembers what comes. */
-  protected abstract fetchRecords(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void>;
+  protected fetchRecords(keys: readonly LookUpKey[], signal: AbortSignal | undefined): Promise<void> {
+    return fetchWorks(keys, this.fetching(this.lookUpMethod!, signal));
+  }
+
+  /** A look-up whose works are remembered and whose failures are noted. */
+  protected fetching(method: LookUpMethod, signal: AbortSignal | undefined): Fetching {
+    return {
+      method,
+      signal,
+      client: this.client,
+      context: this.context,
+      onWork: (work, key) => this.remember(work, key),
+      onDrops: (drops) => this.note(drops.filter(({ reason }) => reason !== 'placeholder')),
+      onFailure: (keys, failure) => this.#noteFailure('look-up', keys, failure),
+    };
+  }
 
   /** Asks for reference lists that did not come with their records. */
   protected async fetchReferences(_records: readonly SourceRecord[], _signal: AbortSignal | undefined): Promise<void> {}
@@ -130,14 +142,23 @@ export abstract class ApiSource implements MetadataSource {
     return (this.capabilities.identifiers as readonly string[]).includes(scheme);
   }
 
+  protected remembered(recordKey: string): SourceRecord | undefined {
+    return this.#records.get(recordKey);
+  }
+
   protected knows(key: LookUpKey): boolean {
     return this.#byKey.has(key);
   }
 
-  /** @param forKey the key that was asked for, when the record does not show it itself (a merged id) */
-  protected remember({ record, references }: MappedRecord, forKey?: LookUpKey): SourceRecord {
+  /** @param forKey the key that was asked for, which becomes an alias unless the record has it */
+  protected remember({ record: given, references }: MappedRecord, forKey?: LookUpKey): SourceRecord {
+    const record = withAliases(given, [
+      ...(this.#records.get(given.key)?.aliases ?? []),
+      ...(forKey === undefined ? [] : [forKey]),
+    ]);
     this.#records.set(record.key, record);
     if (references !== undefined) this.rememberReferences(record.key, references);
+    // Not under the aliases that it came with: those are other versions, with records of their own.
     for (const key of [...identifierKeys(record.identifiers), ...(forKey === undefined ? [] : [forKey])]) {
       const known = this.#byKey.get(key);
       if (known === undefined) this.#byKey.set(key, new Set([record.key]));
@@ -154,7 +175,7 @@ export abstract class ApiSource implements MetadataSource {
     for (const { reason } of drops) this.#drops.set(reason, (this.#drops.get(reason) ?? 0) + 1);
   }
 
-  /** In one order whoever answered first: batches are kept by what they hold. */
+  /** Sorted, so that requests do not depend on which host answered first. */
   #unasked(keys: readonly LookUpKey[]): LookUpKey[] {
     return [...new Set(keys)]
       .filter((key) => this.understands(key) && !this.#asked.has(key) && !this.#isWholeAtHand(key))
@@ -172,11 +193,7 @@ export abstract class ApiSource implements MetadataSource {
     const unlisted = (keys: readonly string[]) =>
       keys.flatMap((key) => (this.#references.has(key) ? [] : (this.#records.get(key) ?? [])));
     return {
-      lookUp: (keys) =>
-        plannedAsking(
-          this.requestsFor(this.#unasked(keys)).map(({ request }) => request),
-          policy,
-        ),
+      lookUp: (keys) => plannedAsking(this.requestsFor(this.#unasked(keys)), policy),
       search: (titles) => plannedAsking(repeated(this.searchRequest(anyTitle, 5), titles), policy),
       references: (keys) => plannedAsking(this.referenceRequests(unlisted(keys)), policy),
       citations: (keys, limit) =>
@@ -189,10 +206,7 @@ export abstract class ApiSource implements MetadataSource {
         const scheme = idSchemes.findLast((one) => this.capabilities.identifiers.includes(one));
         const keys =
           scheme === undefined ? [] : Array.from({ length: Math.ceil(count) }, (_, at) => exampleKey(scheme, at));
-        return plannedAsking(
-          this.requestsFor(keys).map(({ request }) => request),
-          policy,
-        );
+        return plannedAsking(this.requestsFor(keys), policy);
       },
     };
   }
@@ -204,32 +218,20 @@ export abstract class ApiSource implements MetadataSource {
     request: ApiRequest,
     signal: AbortSignal | undefined,
   ): Promise<Answer | null> {
-    const outcome = await this.attempt(request, signal);
-    if (!isSourceFailure(outcome)) return this.judged(outcome, subjects);
-    this.noteFailure(operation, subjects, outcome);
-    return null;
-  }
-
-  /** For callers that know another way: nothing is noted. */
-  protected async attempt(request: ApiRequest, signal: AbortSignal | undefined): Promise<Answer | SourceFailure> {
     try {
-      return await this.client.ask(request, signal);
+      const answer = await this.client.ask(request, signal);
+      if (answer.status !== 200 && answer.status !== 404)
+        this.note([{ what: subjects[0]!, reason: 'question-refused' }]);
+      return answer;
     } catch (error) {
       if (!isSourceFailure(error)) throw error;
-      return error;
+      this.#noteFailure(operation, subjects, error);
+      return null;
     }
   }
 
-  protected noteFailure(operation: SourceOperation, subjects: readonly string[], failure: SourceFailure): void {
-    const { reason, message } = failure;
+  #noteFailure(operation: SourceOperation, subjects: readonly string[], { reason, message }: SourceFailure): void {
     this.#problems.push({ source: this.name, operation, subjects, reason, detail: message });
-  }
-
-  /** A question that the host takes for malformed stays unanswered whenever it is asked: counted, and not asked again. */
-  protected judged(answer: Answer, subjects: readonly string[]): Answer {
-    const isRefused = answer.status !== 200 && answer.status !== 404;
-    if (isRefused && subjects.length === 1) this.note([{ what: subjects[0]!, reason: 'question-refused' }]);
-    return answer;
   }
 }
 
@@ -252,4 +254,9 @@ export function batches<T>(items: readonly T[], size: number): T[][] {
 /** The part of a key behind its scheme. */
 export function idIn(key: LookUpKey): string {
   return key.slice(key.indexOf(':') + 1);
+}
+
+/** Encodes a DOI for a path, keeping its slashes. */
+export function doiInPath(doi: string): string {
+  return doi.replace(/[^a-z0-9\-._~/:()!$&'*+,=@]/giu, encodeURIComponent);
 }

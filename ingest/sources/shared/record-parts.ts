@@ -22,6 +22,7 @@ export type DropReason =
   | 'no-title'
   | 'not-an-object'
   | 'sink' // OpenAlex's record of deleted works
+  | 'deleted' // an id of the source's own that it no longer knows
   | 'empty-reference' // neither title, author, string nor identifier
   | 'placeholder' // null for an id that the source does not know
   | 'question-refused' // 400, 410, 422 …: the host takes the identifier or title for malformed

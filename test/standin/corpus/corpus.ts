@@ -27,6 +27,24 @@ export interface Entry extends Reference {
   /** Only arXiv says so. */
   readonly withdrawn?: true;
   readonly references?: readonly Reference[];
+  readonly filing?: Filing;
+}
+
+/** How the hosts file a paper, beyond the usual. */
+export interface Filing {
+  readonly pmid?: string;
+  readonly pmcid?: string;
+  readonly acl?: string;
+  readonly corpusid?: string;
+  readonly openreview?: string;
+  /** A former OpenAlex id: reference lists still have it, and it answers under the present one. */
+  readonly mergedId?: string;
+  /** OpenAlex lists it only with `corpus=all`. */
+  readonly isOutsideCore?: true;
+  /** A DOI that Crossref redirects to this paper, and leaves out of queries. */
+  readonly aliasDoi?: string;
+  /** The DOI of the paper that this preprint became. */
+  readonly preprintOf?: string;
 }
 
 export interface StandinPaper
@@ -94,6 +112,7 @@ export function toPaper(entry: Entry, index: number): Omit<StandinPaper, 'refere
   const series = type === 'article-journal' ? 'journals' : 'conf';
   return {
     ...{ index, title, authors, year, venue, type },
+    filing: entry.filing ?? {},
     abstract: entry.abstract ?? null,
     retracted: entry.retracted === true,
     withdrawn: entry.withdrawn === true,
@@ -119,6 +138,7 @@ export class Corpus {
     for (const paper of papers) {
       const { openalex, s2, doi, arxiv } = paper.ids;
       for (const id of [openalex, s2, doi, arxiv]) if (id !== null && !this.#byId.has(id)) this.#byId.set(id, paper);
+      for (const [name, id] of Object.entries(paper.filing)) this.#byId.set(`${name}:${id}`, paper);
       for (const { cited } of paper.references) {
         if (cited === null || cited === paper.index) continue;
         this.#citations.set(cited, (this.#citations.get(cited) ?? new Set()).add(paper));
@@ -133,7 +153,7 @@ export class Corpus {
     }
   }
 
-  /** By OpenAlex's or Semantic Scholar's id, DOI or arXiv id. */
+  /** By OpenAlex's or Semantic Scholar's id, DOI or arXiv id, or by a field of its `filing`, as in `pmid:1`. */
   find(id: string): StandinPaper | undefined {
     return this.#byId.get(id);
   }

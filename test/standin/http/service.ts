@@ -35,14 +35,24 @@ export interface Service {
   playFault?(fault: ChosenFault, request: StandinRequest): Answer | null;
 }
 
+/** Lasting conditions of the hosts; none unless given. */
+export interface Conditions {
+  /** arXiv refuses everybody: with 429, or with 406. */
+  readonly isArxivFull?: boolean | 406;
+  /** OpenAlex is under load and refuses keyless searches with this status. */
+  readonly refusesSearches?: 429 | 503;
+  /** OpenAlex's daily budget without a key; 1,000 unless given. */
+  readonly keylessCredits?: number;
+  /** DBLP answers with a bot challenge and this status. */
+  readonly dblpChallenge?: 200 | 500;
+}
+
 /** What services are made of. */
-export interface ServiceSetting {
+export interface ServiceSetting extends Conditions {
   readonly corpus: Corpus;
   /** The key which the service accepts. */
   readonly key: string;
   readonly holes: Holes;
   /** Share of keyless requests to Semantic Scholar that are refused because others ask too. */
   readonly crowding: number;
-  /** arXiv answers 429 to everybody. */
-  readonly isArxivFull: boolean;
 }

@@ -6,7 +6,7 @@ import { allowed, Pace, tooMany } from '../limits.ts';
 
 export function arxivService({ corpus, isArxivFull }: ServiceSetting): Service {
   const pace = new Pace();
-  const refusal = text('Rate exceeded.', 429);
+  const refusal = isArxivFull === 406 ? text('', 406) : text('Rate exceeded.', 429);
 
   function answer({ query }: StandinRequest): Answer {
     const ids = query.get('id_list')?.split(',');

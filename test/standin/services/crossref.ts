@@ -12,7 +12,10 @@ export function crossrefService({ corpus, holes }: ServiceSetting): Service {
 
   function answer({ path, query }: StandinRequest): Answer {
     if (path !== '/works') {
-      const paper = corpus.find(decoded(path.slice('/works/'.length)).toLowerCase());
+      const doi = decoded(path.slice('/works/'.length)).toLowerCase();
+      const prime = corpus.find(`aliasDoi:${doi}`);
+      if (prime !== undefined) return text('', 301, 'text/plain', { location: `/works/${prime.ids.doi}` });
+      const paper = corpus.find(doi);
       const isKnown = paper !== undefined && crossrefDoi(paper) !== null;
       // Plain text, not JSON.
       return isKnown ? json({ message: write(paper, corpus, holes) }) : text('Resource not found.', 404);
@@ -68,6 +71,7 @@ function write(paper: StandinPaper, corpus: Corpus, holes: Holes): Record<string
     type: paper.type === 'article-journal' ? 'journal-article' : 'proceedings-article',
     ...(abstract === null ? {} : { abstract: `<jats:title>Abstract</jats:title><jats:p>${abstract}</jats:p>` }),
     ...(paper.retracted ? { 'updated-by': [{ type: 'retraction' }] } : {}),
+    ...relationOf(paper, corpus),
     publisher: 'Stand-in Press',
     page: '1-12',
     'references-count': hasList ? references.length : 0,
@@ -75,6 +79,14 @@ function write(paper: StandinPaper, corpus: Corpus, holes: Holes): Record<string
       ? { reference: references.map((one, at) => ({ key: `ref${at + 1}`, ...toReference(paper, one, corpus, holes) })) }
       : {}),
   };
+}
+
+function relationOf({ ids, filing: { preprintOf } }: StandinPaper, corpus: Corpus) {
+  const link = (id, by) => [{ 'id-type': 'doi', id, 'asserted-by': by }];
+  if (preprintOf !== undefined)
+    return { type: 'posted-content', relation: { 'is-preprint-of': link(preprintOf, 'subject') } };
+  const preprint = corpus.find(`preprintOf:${ids.doi}`);
+  return { relation: preprint === undefined ? {} : { 'has-preprint': link(preprint.ids.doi, 'object') } };
 }
 
 function toAuthor(name: string) {

@@ -1,10 +1,12 @@
 /** DBLP: searches for publications. Words are beginnings, all of them must be there, the newest come first. */
 import type { StandinPaper } from '../corpus/corpus.ts';
-import { jsonPage, notCovered } from '../http/messages.ts';
+import { jsonPage, notCovered, text } from '../http/messages.ts';
 import type { Service, ServiceSetting } from '../http/service.ts';
 import { allowed, Pace, tooMany } from '../limits.ts';
 
-export function dblpService({ corpus, holes }: ServiceSetting): Service {
+const challenge = '<!doctype html><html><title>Making sure you&#39;re not a bot!</title></html>';
+
+export function dblpService({ corpus, holes, dblpChallenge }: ServiceSetting): Service {
   const pace = new Pace();
   return {
     name: 'dblp',
@@ -13,6 +15,7 @@ export function dblpService({ corpus, holes }: ServiceSetting): Service {
     // No figure is published; one a second is what its pages ask for.
     admit: ({ at }) => (pace.take('', { limit: 1, ms: 1_000 }, at) ? allowed : tooMany(1)),
     answer({ path, query }) {
+      if (dblpChallenge !== undefined) return text(challenge, dblpChallenge, 'text/html');
       if (path !== '/search/publ/api') return notCovered(`DBLP's ${path}`);
       const found = corpus
         .withBeginnings(query.get('q') ?? '')

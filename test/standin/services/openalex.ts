@@ -9,12 +9,19 @@ import { DailyBudget, Pace, secondsToMidnight } from '../limits.ts';
 const site = 'https://openalex.org';
 /** References of deleted works lead here. */
 const deletedWork = 'W4285719527';
+const openReview = 'https://openreview.net/pdf?id=';
 const mostValues = 100;
 const longestRequestLine = 8_190;
 
-export function openalexService({ corpus, key, holes }: ServiceSetting): Service {
+export function openalexService({
+  corpus,
+  key,
+  holes,
+  refusesSearches,
+  keylessCredits = 1_000,
+}: ServiceSetting): Service {
   const pace = new Pace();
-  const budgets = { keyless: new DailyBudget(1_000), keyed: new DailyBudget(10_000) };
+  const budgets = { keyless: new DailyBudget(keylessCredits), keyed: new DailyBudget(10_000) };
   const works = new Works(corpus, holes);
 
   function kindOf({ path, query }: StandinRequest) {
@@ -28,6 +35,14 @@ export function openalexService({ corpus, key, holes }: ServiceSetting): Service
     if (given !== undefined && given !== key) return { refusal: refusedKey(given), withinLimits: true, headers: {} };
     if (!pace.take(given ?? '', { limit: given === undefined ? 10 : 30, ms: 1_000 }, at)) {
       return refused('requests per second. Please slow down', 1);
+    }
+    if (refusesSearches !== undefined && given === undefined && cost === 10) {
+      const wait = { 'retry-after': refusesSearches === 429 ? '30' : '60' };
+      return {
+        refusal: json({ error: 'Anonymous search is paused under load.' }, refusesSearches, wait),
+        withinLimits: true,
+        headers: {},
+      };
     }
     if (!budget.spend(cost, at)) return refused('Insufficient budget. Resets at midnight UTC', secondsToMidnight(at));
     const stated = {
@@ -73,8 +88,10 @@ class Works {
     this.#holes = holes;
   }
 
-  /** By W id, or by the one DOI under which the work is filed. */
+  /** By W id, `pmid:` or `pmcid:`, or by the one DOI under which the work is filed. */
   find(id: string): StandinPaper | undefined {
+    const filed = this.#corpus.find(/^pmc?id:/.test(id) ? id : `mergedId:${id}`);
+    if (filed !== undefined) return filed;
     const arxiv = /^10\.48550\/arxiv\.(.+)$/i.exec(id)?.[1];
     const paper = this.#corpus.find(id) ?? this.#corpus.find(id.toLowerCase()) ?? this.#corpus.find(arxiv ?? '');
     if (paper === undefined || !this.#has(paper)) return undefined;
@@ -88,7 +105,9 @@ class Works {
     if (!Array.isArray(found)) return found;
     const isByDate = query.get('sort') === 'publication_date:desc';
     const rank = (paper: StandinPaper) => (isByDate ? (paper.year ?? 0) : this.#corpus.citationCount(paper));
-    const sorted = found.filter((paper) => this.#has(paper)).sort((a, b) => rank(b) - rank(a) || a.index - b.index);
+    const isListed = (paper: StandinPaper) =>
+      this.#has(paper) && (!paper.filing.isOutsideCore || query.get('corpus') === 'all');
+    const sorted = found.filter(isListed).sort((a, b) => rank(b) - rank(a) || a.index - b.index);
     const perPage = Number(query.get('per_page') ?? 25);
     const from = (Number(query.get('page') ?? 1) - 1) * perPage;
     const results = sorted.slice(from, from + perPage).map((paper) => this.write(paper));
@@ -96,7 +115,7 @@ class Works {
   }
 
   write(paper: StandinPaper): Record<string, unknown> {
-    const { ids, title, year, authors, venue, type, abstract } = paper;
+    const { ids, title, year, authors, venue, type, abstract, filing } = paper;
     const doi = this.#doi(paper);
     const references = this.#references(paper);
     const links = {
@@ -114,11 +133,18 @@ class Works {
       publication_year: year,
       publication_date: year === null ? null : `${year}-01-01`,
       type: type === 'article' ? 'preprint' : type === 'paper-conference' ? 'conference-paper' : 'article',
-      ids: { openalex: `${site}/${ids.openalex}` },
+      ids: {
+        openalex: `${site}/${ids.openalex}`,
+        pmid: filing.pmid && `https://pubmed.ncbi.nlm.nih.gov/${filing.pmid}`,
+      },
       authorships: authors.map((name) => ({ author: { display_name: name, orcid: null }, raw_author_name: name })),
       primary_location: ids.doi === null && copies.length > 0 ? copies[0] : published,
       best_oa_location: copies[0] ?? null,
-      locations: [published, ...copies],
+      locations: [
+        published,
+        ...copies,
+        ...(filing.openreview ? [{ landing_page_url: `${openReview}${filing.openreview}` }] : []),
+      ],
       abstract_inverted_index: abstract === null ? null : Object.fromEntries([[abstract, [0]]]),
       ...links,
       is_retracted: paper.retracted,
@@ -139,8 +165,11 @@ class Works {
     if (values.length > mostValues || text.includes(',')) return bad(`Invalid query parameter in ${field}.`);
     const known = (of: readonly string[]) => [...new Set(of.flatMap((value) => this.find(value) ?? []))];
     if (field === 'doi' || field === 'openalex') return known(values);
+    if (field === 'pmid') return known(values.map((value) => `pmid:${value}`));
     if (field === 'locations.landing_page_url') {
-      const ids = values.flatMap((value) => /^https?:\/\/arxiv\.org\/abs\/(.+)$/.exec(value)?.[1] ?? []);
+      const ids = values.flatMap(
+        (value) => /^https?:\/\/arxiv\.org\/abs\/(.+)$/.exec(value)?.[1] ?? value.replace(openReview, 'openreview:'),
+      );
       return [...new Set(ids.flatMap((id) => this.#corpus.find(id) ?? []))];
     }
     if (field !== 'cites') return notCovered(`OpenAlex's filter ${field}`);
@@ -167,7 +196,7 @@ class Works {
       .references(paper)
       .filter((cited) => cited.ids.doi !== null || !this.#holes.hit('openalexUnlinked', cited, paper))
       .filter((cited) => this.#has(cited))
-      .map(({ ids }) => ids.openalex);
+      .map(({ ids, filing }) => filing.mergedId ?? ids.openalex);
     const lost =
       paper.work === undefined && linked.length > 0 && paper.index % 40 === 7
         ? [deletedWork, `W4${paper.ids.openalex.slice(2)}`]

@@ -21,6 +21,7 @@ export function s2Service({ corpus, key, holes, crowding }: ServiceSetting): Ser
     if (path === `${basePath}/paper/batch`) {
       const ids = (JSON.parse(body) as { ids: string[] }).ids;
       if (ids.length === 0 || ids.length > mostIds) return json({ error: 'Too many or no paper ids' }, 400);
+      if (!ids.some(find)) return json({ error: 'No valid paper ids given' }, 400);
       return json(ids.map((id) => find(id)).map((paper) => (paper === undefined ? null : write(paper))));
     }
     if (path === `${basePath}/paper/search/match`) return match(query.get('query') ?? '', write);
@@ -39,7 +40,10 @@ export function s2Service({ corpus, key, holes, crowding }: ServiceSetting): Ser
 
   function find(id: string): StandinPaper | undefined {
     const value = id.replace(/^(?:DOI|ARXIV):/i, '').toLowerCase();
-    const paper = corpus.find(value) ?? corpus.find(value.replace(/^10\.48550\/arxiv\./, ''));
+    const filed = id
+      .replace(/^(?:PMID|PMCID|ACL|CorpusId):/, (name) => name.toLowerCase())
+      .replace('pmcid:', 'pmcid:PMC');
+    const paper = corpus.find(filed) ?? corpus.find(value) ?? corpus.find(value.replace(/^10\.48550\/arxiv\./, ''));
     return paper === undefined || holes.hit('s2Unknown', paper) ? undefined : paper;
   }
 
@@ -87,7 +91,7 @@ function toPaper(paper: StandinPaper, { fields, ...known }: Known & { readonly f
     ...cited(paper),
     publicationDate: null,
     journal: paper.venue === null || paper.work !== undefined ? null : { name: paper.venue, pages: '1 - 12' },
-    publicationTypes: paper.type === 'article-journal' ? ['JournalArticle'] : ['Conference'],
+    publicationTypes: paper.type === 'article-journal' ? ['JournalArticle'] : ['Book', 'JournalArticle', 'Conference'],
     referenceCount: paper.references.length,
     citationCount: corpus.citationCount(paper),
     abstract: paper.abstract,
@@ -104,10 +108,14 @@ function toPaper(paper: StandinPaper, { fields, ...known }: Known & { readonly f
   };
 }
 
-function cited({ ids, title, year, venue, authors }: StandinPaper) {
+function cited({ ids, filing, title, year, venue, authors }: StandinPaper) {
   const { s2, doi, arxiv, dblp } = ids;
   const externalIds = {
     DBLP: dblp,
+    PubMed: filing.pmid,
+    PubMedCentral: filing.pmcid?.replace('PMC', ''),
+    ACL: filing.acl,
+    CorpusId: filing.corpusid && Number(filing.corpusid),
     ...(doi === null ? {} : { DOI: doi.toUpperCase() }),
     ...(arxiv === null ? {} : { ArXiv: arxiv }),
   };

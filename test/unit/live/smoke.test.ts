@@ -38,7 +38,10 @@ describe('a smoke test of all hosts', () => {
   });
 
   it('names what is missing from an answer', async () => {
-    const { results } = await run({ papers: { ...papers, doi: '10.1145/0.0' }, sources: ['crossref', 's2'] });
+    const { results } = await run({
+      papers: { ...papers, doi: '10.1145/0.0' },
+      sources: ['crossref', 'opencitations'],
+    });
     expect(results.map(({ outcome, drift }) => [outcome, ...drift])).toEqual([
       ['drifted', 'status 404'],
       ['drifted', 'nothing in the answer is a record'],

@@ -1,11 +1,9 @@
 /** What hosts have done to their callers since 2026, and what a run makes of it. */
-import { afterEach, describe, expect, it } from 'vitest';
-import type { Stores } from '../../../../../ingest/library/stores.ts';
-import type { OpenOptions } from '../../../../../ingest/sources/registry.ts';
-import { buildCorpus, type Entry } from '../../../../standin/corpus/corpus.ts';
-import { type Standin, type StandinOptions, startStandin } from '../../../../standin/start-standin.ts';
-import { HurriedClock } from '../../sources/http/hurried-clock.ts';
-import { runIngest, temporaryHome } from './generated-list.ts';
+import { describe, expect, it } from 'vitest';
+import type { Entry } from '../../../../standin/corpus/corpus.ts';
+import { serverWith } from '../../sources/http/client-of.ts';
+import { reply } from '../../sources/http/nasty-server.ts';
+import { mockHosts, studies, study } from './mock-hosts.ts';
 
 const older: Entry = { title: 'Clocks and the order of events', authors: ['Ada Alfa'], year: 1978, doi: '10.1145/1.2' };
 const published: Entry = {
@@ -24,69 +22,99 @@ const preprint: Entry = {
   year: 2019,
   arxiv: '1901.00001',
 };
-const corpus = buildCorpus([older, published, preprint]);
-const list = {
-  origin: '/lists/today.md',
-  name: 'today.md',
-  text: '# Today\n\n## Papers\n\n- [One](https://arxiv.org/abs/1706.03762)\n- [Two](https://arxiv.org/abs/1901.00001)\n',
-};
+const entries = [older, published, preprint];
+const lines = ['https://arxiv.org/abs/1706.03762', 'https://arxiv.org/abs/1901.00001'];
+const found = ['doi:10.1145/3.4', 'arxiv:1901.00001'];
 
-const ends: (() => Promise<void>)[] = [];
-afterEach(async () => {
-  for (const end of ends.splice(0)) await end();
-});
+describe('OpenAlex', () => {
+  const names = ['openalex'];
+  const cited = studies(1, 12);
+  const field = [...cited, study(20, { references: cited }), ...studies(30, 4)];
+  const titles = studies(30, 4).map(({ title }) => title);
 
-async function run(options: Partial<StandinOptions>, open: OpenOptions = {}, key?: string) {
-  const clock = new HurriedClock();
-  const standin: Standin = await startStandin({ corpus, clock, crowding: 0, holes: false, ...options });
-  const { home, store, end } = await temporaryHome();
-  ends.push(() => standin.close(), end);
-  const started = clock.now();
-  const setting = { home, store, list, clock, urls: standin.urls, ...(key === undefined ? {} : { key }) };
-  const report = await runIngest(setting, open);
-  return { report, store, log: standin.log, seconds: (clock.now() - started) / 1000 };
-}
-
-async function paper(store: Stores, id: string) {
-  return (await store.graph.papers([id])).get(id);
-}
-
-describe('hosts as they are now', () => {
-  it('OpenAlex refuses a key that was not activated: it is asked without, and says why', async () => {
-    const warnings: string[] = [];
-    const { report, log } = await run({}, { names: ['openalex'], onWarning: (text) => warnings.push(text) }, 'new-key');
+  it('is asked without a key that was not activated, with its own words in a warning', async () => {
+    const { warnings, missing, papers, log } = await (await mockHosts(entries)).ingest(lines, {
+      names,
+      key: 'new-key',
+    });
     expect(warnings).toEqual([
       expect.stringMatching(/^openalex: refuses: "Click the link in the e-mail .*without the key/),
     ]);
-    expect(report.online.missing).toEqual([]);
-    expect(report.lists[0]!.matched).toBe(2);
+    expect([missing, papers]).toEqual([[], found]);
     expect(log.filter(({ status }) => status === 403)).toHaveLength(1);
   });
 
-  it('arXiv is full: it is asked once, nobody waits, and others know its papers', async () => {
-    const { report, log, seconds } = await run({ isArxivFull: true }, { names: ['arxiv'] });
-    expect(log.map(({ status }) => status)).toEqual([429]);
-    expect(seconds).toBeLessThan(1);
-    expect(report.online.missing).toMatchObject([{ source: 'arxiv', reason: 'throttled' }]);
-    const whole = await run({ isArxivFull: true });
-    expect(whole.report.lists[0]!.matched).toBe(2);
-    expect(whole.report.online.missing).toEqual([]);
-  });
-
-  it('a published work is found at OpenAlex by the address of its preprint', async () => {
-    const { store, log } = await run({}, { names: ['openalex'] });
-    expect(await paper(store, 'arxiv:1706.03762')).toMatchObject({
+  it('finds a published work by the URL of its preprint', async () => {
+    const hosts = await mockHosts(entries);
+    const { log } = await hosts.ingest(lines, { names });
+    expect(await hosts.paper('arxiv:1706.03762')).toMatchObject({
       ...{ id: 'doi:10.1145/3.4', status: 'full' },
       notes: { topics: ['Distributed systems and fault tolerance', 'Replication'] },
     });
     expect(log.filter(({ target }) => target.includes('locations.landing_page_url'))).toHaveLength(1);
   });
+
+  it.each([429, 503])('goes on with identifiers when it refuses a search with %d', async (refusesSearches) => {
+    const hosts = await mockHosts(field, { refusesSearches });
+    const { log, missing, seconds } = await hosts.ingest(['10.1234/20', ...titles], { names });
+    expect(await hosts.references('doi:10.1234/20')).toHaveLength(12);
+    expect(log.filter(({ kind }) => kind === 'search')).toHaveLength(1);
+    expect(new Set(missing.map(({ operation }) => operation))).toEqual(new Set(['search']));
+    expect(seconds).toBeLessThan(5);
+  });
+
+  it('keeps credits for references, and searches for the rest as soon as there is a key', async () => {
+    const hosts = await mockHosts(field, { keylessCredits: 30 });
+    const keyless = await hosts.ingest(['10.1234/20', ...titles], { names });
+    expect(keyless.log.map(({ kind }) => kind)).toEqual(['single', 'search', 'list']);
+    expect(keyless.missing[0].detail).toContain('kept for references');
+    const keyed = await hosts.ingest(['10.1234/20', ...titles], { names, key: 'standin-key' });
+    expect(keyed.missing).toEqual([]);
+    expect(keyed.papers).not.toContain(undefined);
+  });
+});
+
+it.each([429, 406])('asks arXiv once a run when it refuses with %d, and finds its papers elsewhere', async (status) => {
+  const hosts = await mockHosts(entries, { isArxivFull: status === 406 ? 406 : true });
+  for (let run = 0; run < 2; run++) {
+    const refused = await hosts.ingest(lines, { names: ['arxiv'] });
+    expect(refused).toMatchObject({
+      log: [{ status }],
+      seconds: 0,
+      missing: [{ source: 'arxiv', reason: 'throttled' }],
+    });
+  }
+  expect(await hosts.ingest(lines)).toMatchObject({ papers: found, missing: [] });
+});
+
+it.each([200, 500])("stops at DBLP's bot challenge with status %d", async (dblpChallenge) => {
+  const hosts = await mockHosts(entries, { dblpChallenge });
+  const { log, missing } = await hosts.ingest(
+    entries.map(({ title }) => title),
+    { names: ['dblp'] },
+  );
+  expect(log).toHaveLength(1);
+  expect(missing[0].detail).toContain('bot challenge');
+});
+
+it.each(['openalex', 'crossref', 'datacite', 's2'])('reports a URL of %s at which everything is 404', async (name) => {
+  const urls = { [name]: (await serverWith(reply(404))).url };
+  const { missing, requests } = await (await mockHosts([])).ingest([older.doi], { names: [name], urls });
+  expect(missing).toMatchObject([{ source: name, reason: 'no-api' }]);
+  expect(requests[name]).toMatchObject({ answered: 0, fromCache: 0 });
 });
 
 describe('Semantic Scholar', () => {
+  it('gives the type of a conference paper whose first type is Book', async () => {
+    const hosts = await mockHosts(entries);
+    await hosts.ingest([older.doi], { names: ['s2'] });
+    expect((await hosts.paper('doi:10.1145/1.2')).type).toBe('paper-conference');
+  });
+
   it('says how often and why the papers of a list mention their references, and what each adds', async () => {
-    const { store } = await run({});
-    const [mentioned, twice] = (await store.graph.neighbours('doi:10.1145/3.4', 'references', { limit: 9 })).items;
+    const hosts = await mockHosts(entries);
+    await hosts.ingest(lines);
+    const [mentioned, twice] = await hosts.references('doi:10.1145/3.4');
     expect(mentioned).toMatchObject({
       cited: 'doi:10.1145/1.2',
       mentions: 1,
@@ -94,7 +122,7 @@ describe('Semantic Scholar', () => {
       influential: false,
     });
     expect(twice).toMatchObject({ cited: 'doi:10.1145/5.6' });
-    expect((await paper(store, 'doi:10.1145/3.4'))?.notes).toMatchObject({
+    expect((await hosts.paper('doi:10.1145/3.4'))?.notes).toMatchObject({
       ...{ adds: 'It is about this: Learning without recurrence.', addsSource: 'Semantic Scholar' },
     });
   });

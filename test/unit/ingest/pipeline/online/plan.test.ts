@@ -84,7 +84,10 @@ describe('a plan', () => {
 
   it('what each stage asks is within a tenth of what was planned when it began', () => {
     expect(new Set(stages.map(({ stage }) => stage))).toEqual(new Set(['look-up', 'search', 'expand']));
-    const wrong = stages.filter((one) => !isNear(one.asked, one.planned));
+    // No plan can know which references lead to deleted works; each takes one more request.
+    const deleted = standin.log.filter(({ target, status }) => status === 404 && target.startsWith('/works/W')).length;
+    const unplanned = ({ stage, source }) => (stage === 'expand' && source === 'openalex' ? deleted : 0);
+    const wrong = stages.filter((one) => !isNear(one.asked - unplanned(one), one.planned));
     expect(wrong).toEqual([]);
   });
 
@@ -115,9 +118,9 @@ describe('a plan', () => {
     expect(sourcesOf().budgets.get('openalex', clock.now())).toMatchObject({ limit: 1000, remaining: 1000 - spent });
   });
 
-  it('a second run asks nothing, and its stages say the same', async () => {
+  it('a second run asks nothing, and plans the same stages', async () => {
     const second = await runIngest({ ...home, list, clock, urls: standin.urls });
-    expect(second.online.stages).toEqual(stages);
+    expect(second.online.stages).toMatchObject(stages.map(({ asked: _, ...planned }) => planned));
     expect(Object.values(second.online.requests).every(({ sent }) => sent === 0)).toBe(true);
   });
 });

@@ -1,0 +1,45 @@
+/** Mock hosts over a few papers, and a home into which lists are ingested from them. Both end with the test. */
+import { onTestFinished } from 'vitest';
+import { buildCorpus, type Entry } from '../../../../standin/corpus/corpus.ts';
+import { type StandinOptions, startStandin } from '../../../../standin/start-standin.ts';
+import { HurriedClock } from '../../sources/http/hurried-clock.ts';
+import { runIngest, temporaryHome } from './generated-list.ts';
+
+export async function mockHosts(entries: readonly Entry[], options: Partial<StandinOptions> = {}) {
+  const clock = new HurriedClock();
+  const mock = await startStandin({ corpus: buildCorpus(entries), clock, crowding: 0, holes: false, ...options });
+  const { home, store, end } = await temporaryHome();
+  onTestFinished(() => mock.close().then(end));
+
+  /** @returns the report, with the requests and the warnings of this run */
+  async function ingest(lines, { names, refresh, name = 'list.txt', ...setting } = {}) {
+    clock.pass(10_000);
+    const [before, started, warnings] = [mock.log.length, clock.now(), []];
+    const list = { origin: `/lists/${name}`, name, text: lines.join('\n') };
+    const open = { names, refresh, onWarning: (text) => warnings.push(text) };
+    const report = await runIngest({ home, store, list, clock, urls: mock.urls, ...setting }, open);
+    const papers = store.library.lists.find(report.lists[0].id).entries.map((entry) => entry.papers[0]);
+    return { ...report.online, papers, warnings, log: mock.log.slice(before), seconds: (clock.now() - started) / 1000 };
+  }
+
+  return {
+    ingest,
+    paper: async (id) => (await store.graph.papers([id])).get(id),
+    references: async (id) => (await store.graph.neighbours(id, 'references', { limit: 99 })).items,
+  };
+}
+
+/** A paper with the DOI `10.1234/NUMBER`. */
+export function study(number: number, more: Partial<Entry> = {}): Entry {
+  return {
+    title: `Replicated logs, study number ${number}`,
+    authors: ['Ada Alfa'],
+    year: 2000,
+    doi: `10.1234/${number}`,
+    ...more,
+  };
+}
+
+export function studies(from: number, count: number): Entry[] {
+  return Array.from({ length: count }, (_, at) => study(from + at));
+}
