@@ -80,7 +80,8 @@ describe.each(named(allRoutes.filter(({ body }) => body !== undefined)))('%s', (
     const tooLong = 'x'.repeat((each.longestBody ?? 1_000_000) + 1);
     expectProblem(await post('application/json', '{"ids": ['), 'bad-input');
     expectProblem(await post('application/json', '["a"]'), 'bad-input');
-    expectProblem(await post('application/json', ''), 'bad-input');
+    // Where every field is optional, an empty body is valid and the request gets as far as its unknown id.
+    expectProblem(await post('application/json', ''), each.body.safeParse({}).success ? 'not-found' : 'bad-input');
     expectProblem(await post('application/json', '{"ids": []}'), 'bad-input');
     expectProblem(await post('application/json', '{"ids": "a"}'), 'bad-input');
     expectProblem(await post('application/json', '{"ids": ["a"], "nonsense": 1}'), 'bad-input');
