@@ -1,11 +1,12 @@
 /** Reads the environment variables once, at the start, into one frozen value. Reports all invalid values together. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
-import { loadEnvFile } from 'node:process';
+import { parseEnv } from 'node:util';
 import envPaths from 'env-paths';
 import { StemmaError } from '../graph/index.ts';
+import { decodeBytes } from '../ingest/read/entry/encoding.ts';
 import { type SourceName, sourceNames } from '../ingest/sources/source-names.ts';
 import type { SettingName } from './settings.ts';
 
@@ -53,7 +54,8 @@ export function loadEnvironmentFile(folder: string): void {
   const file = join(folder, '.env');
   if (!existsSync(file)) return;
   try {
-    loadEnvFile(file);
+    const text = decodeBytes(readFileSync(file)).replace(/\r\n?/g, '\n');
+    for (const [name, value] of Object.entries(parseEnv(text))) process.env[name] ??= value;
   } catch (cause) {
     throw new StemmaError('wrong-use', `${file} cannot be read: ${String(cause)}`, { cause });
   }

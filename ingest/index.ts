@@ -82,6 +82,7 @@ export {
   withPace,
   withRequests,
 } from './progress.ts';
+export { decodeBytes } from './read/entry/encoding.ts';
 export { listFormats } from './read/formats.ts';
 export { linkIdentifiers } from './read/links/link-identifiers.ts';
 export {

@@ -1,5 +1,6 @@
 /** `stemma import`: a ready citation graph, or a slice of the OpenAlex snapshot, into the store. */
 import { basename, extname } from 'node:path';
+import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { fold, StemmaError } from '../../graph/index.ts';
 import {
@@ -23,6 +24,8 @@ export interface ImportCommandOptions extends Overrides {
   readonly like?: string;
   readonly steps?: string;
 }
+
+const maxWarnings = 20;
 
 export async function importCommand(files: readonly string[], options: ImportCommandOptions): Promise<void> {
   const [first] = files;
@@ -76,7 +79,12 @@ function importWith(
       '--topic, --venue, --from, --to, --like and --steps choose works of --openalex.',
     );
   }
-  return importGraph(stores, files, { name, reversed: reversed === true, ...progress });
+  let warnings = 0;
+  const onWarning = (warning: string) => {
+    if (++warnings <= maxWarnings) process.stderr.write(`${printable(warning)}\n`);
+    if (warnings === maxWarnings + 1) process.stderr.write('Further warnings are not shown.\n');
+  };
+  return importGraph(stores, files, { name, onWarning, reversed: reversed === true, ...progress });
 }
 
 function whole(option: string, text: string): number {

@@ -50,11 +50,12 @@ async function writePlanNotes(plan: Plan, folder: string): Promise<void> {
 
 async function knownLines(path: string): Promise<string[]> {
   try {
-    const text = await readFile(path, 'utf8');
+    const { decodeBytes } = await import('../../ingest/index.ts');
+    const text = decodeBytes(await readFile(path));
     const { parseReadPapers } = await import('../../server/read-papers.ts');
     const marked = parseReadPapers(text);
     if (marked !== null) return [...marked.keys()];
-    return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.replace(/^[-*]\s+/, '').trim()]));
+    return text.split(/[\r\n]/).flatMap((line) => (line.trim() === '' ? [] : [line.replace(/^[-*]\s+/, '').trim()]));
   } catch (cause) {
     throw new StemmaError('not-found', `--known: ${path} cannot be read.`, { cause });
   }

@@ -1,9 +1,9 @@
 /** The list that a person names for a review: by its id, its file, or not at all when only one can be meant. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { isAbsolute, resolve } from 'node:path';
 import { type ReadingList, StemmaError, summarizeList } from '../../graph/index.ts';
 import type { Library } from '../../ingest/index.ts';
+import { readListFile } from '../../ingest/index.ts';
 
 /** @throws StemmaError `not-found`, `ambiguous` */
 export function findList(library: Library, name: string | undefined): ReadingList {
@@ -38,6 +38,6 @@ export function findList(library: Library, name: string | undefined): ReadingLis
 /** Whether the list's file has changed since it was ingested. */
 export async function wasEdited({ origin, text }: ReadingList): Promise<boolean> {
   if (!isAbsolute(origin)) return false;
-  const now = await readFile(origin, 'utf8').catch(() => null);
-  return now !== null && now.replace(/^\uFEFF/, '') !== text.replace(/^\uFEFF/, '');
+  const now = await readListFile(origin).catch(() => null);
+  return now !== null && now.text !== text.replace(/^\uFEFF/, '');
 }

@@ -175,6 +175,8 @@ export interface ReferenceString {
   readonly year: number | null;
   readonly venue: string | null;
   readonly identifiers: Identifiers;
+  /** Volume and pages, present (if empty) when a database gave the reference in parts. They find a work without its title. */
+  readonly print?: Pick<PrintDetails, 'volume' | 'pages'>;
   /** The work it means; null only when it was set aside (`rule` says why, for instance a self-citation). */
   readonly paper: string | null;
   /** Which rule decided, and how sure it is in [0, 1]. */

@@ -46,7 +46,7 @@ export function evidenceOfList(
     for (const [at, mention] of item.mentions.entries()) {
       if (mention.record !== undefined && mention.title !== '') {
         const record = toRecord(entryKey(list, item, at), mention.record, title);
-        records.push(mention.references === undefined ? record : { ...record, referencesStatus: 'known' });
+        records.push({ ...record, ...referencesKnown(mention) });
         for (const [index, reference] of (mention.references ?? []).entries())
           cited.push({ record: record.key, order: index + 1, ...reference });
       } else if (makesStub(mention)) print(toReference(item, mention));
@@ -58,6 +58,12 @@ export function evidenceOfList(
 /** A PMID or the like without a title would make a paper with neither name nor id: the line waits for a source instead. */
 function makesStub({ title, identifiers }: PaperMention): boolean {
   return title === '' ? idSchemes.some((scheme) => scheme in identifiers) : identifierKeys(identifiers).length > 0;
+}
+
+function referencesKnown({ references, referenceCount }: PaperMention): Partial<SourceRecord> {
+  if (references === undefined) return {};
+  if (referenceCount === undefined) return { referencesStatus: 'known' };
+  return { referencesStatus: 'partial', reportedReferenceCount: referenceCount };
 }
 
 function toRecord(key: string, record: NonNullable<PaperMention['record']>, provenance: string): SourceRecord {

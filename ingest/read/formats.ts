@@ -4,10 +4,15 @@ import { readBibtexList } from './bibtex/bibtex.ts';
 import { citationJs } from './csl/citation-js.ts';
 import { readCslJsonList } from './csl-json/csl-json.ts';
 import type { BinaryFormat, TextFormat } from './entry/format.ts';
+import { bbl } from './latex/bbl.ts';
 import { readHtmlList } from './markdown/html.ts';
 import { readMarkdownList } from './markdown/markdown.ts';
 import { markupParsers } from './markdown/markup-parsers.ts';
+import { org } from './org/org.ts';
+import { endnoteTagged, medline, webOfScience } from './records/tagged-text.ts';
+import { endnoteXml, pubmedXml } from './records/xml-exports.ts';
 import { readRisList } from './ris/ris.ts';
+import { table } from './table/table.ts';
 import { readPlainTextList } from './text/plain-text.ts';
 import { readZoteroRdf } from './zotero/zotero-rdf.ts';
 
@@ -21,6 +26,11 @@ const registered = {
     load: citationJs,
     read: readRisList,
   },
+  wos: webOfScience,
+  medline,
+  endnote: endnoteTagged,
+  'endnote-xml': endnoteXml,
+  'pubmed-xml': pubmedXml,
   'zotero-rdf': {
     endings: [],
     aliases: ['rdf'],
@@ -51,6 +61,9 @@ const registered = {
     load: citationJs,
     read: readBibtexList,
   },
+  bbl,
+  org,
+  table,
   markdown: {
     endings: ['md', 'markdown', 'mdown'],
     mediaTypes: ['text/markdown', 'text/x-markdown'],
@@ -65,16 +78,21 @@ export const textFormats: Readonly<Record<ListFormat, TextFormat>> = registered;
 export const listFormats = Object.keys(registered) as ListFormat[];
 
 /** Recognized by their bytes alone. Each imports its converter when a file needs it. */
-export const binaryFormats: readonly BinaryFormat<ListFormat>[] = [];
-
-/** Formats that are known and not read. */
-const unread: readonly (readonly [pattern: RegExp, what: string])[] = [
-  [/^\s*<\?xml[^>]*>\s*<xml>\s*<records>/, 'EndNote XML'],
-  [/^\s*(?:<\?xml[^>]*>\s*)?(?:<!DOCTYPE PubmedArticleSet|<PubmedArticleSet)/, 'PubMed XML'],
-  [/^\s*PMID- \d/, 'PubMed (nbib)'],
-  [/^\s*%0 [A-Z]/, 'EndNote tagged text'],
-  [/^\s*FN (?:Clarivate|Thomson|ISI)/, 'Web of Science tagged text'],
+export const binaryFormats: readonly BinaryFormat<ListFormat>[] = [
+  {
+    endings: ['xlsx'],
+    target: 'table',
+    detect: (bytes) => isZipWith(bytes, 'xl/workbook.xml'),
+    convert: async (bytes, name) => (await import('./office/xlsx.ts')).workbookText(bytes, name),
+  },
+  {
+    endings: ['docx'],
+    target: 'html',
+    detect: (bytes) => isZipWith(bytes, 'word/document'),
+    convert: async (bytes, name) => (await import('./office/docx.ts')).documentHtml(bytes, name),
+  },
 ];
+
 const headLength = 20_000;
 
 /** `--format`'s word as a format. @throws StemmaError `wrong-use` for a word that names none */
@@ -101,7 +119,6 @@ export function storedFormat(list: { text: string; origin: string; format?: stri
 
 /**
  * @param name a file's name or path, or a URL; its ending counts where the content does not tell
- * @throws StemmaError `not-supported` for formats that are known and not read
  */
 export function detectFormat(text: string, name: string): ListFormat {
   const head = text
@@ -111,19 +128,19 @@ export function detectFormat(text: string, name: string): ListFormat {
   const path = /^https?:/i.test(name) ? name.replace(/[?#].*$/, '') : name;
   const ending = /\.([a-z]+)$/i.exec(path)?.[1]?.toLowerCase() ?? '';
   const named = findFormat(({ endings }) => endings.includes(ending));
-  // Markdown quotes other formats in its code blocks.
-  if (named === 'markdown') return named;
-  const refused = unread.find(([pattern]) => pattern.test(head));
-  if (refused !== undefined) {
-    throw new StemmaError('not-supported', `${name} is ${refused[1]}, which is not read.`, {
-      hint: 'Export the list as BibTeX, RIS or CSL JSON.',
-    });
-  }
+  // These quote other formats in their code blocks.
+  if (named === 'markdown' || named === 'org') return named;
   return findFormat(({ detect }) => detect?.(head)) ?? named ?? (looksLikeMarkdown(head) ? 'markdown' : 'text');
 }
 
 function findFormat(test: (format: TextFormat) => boolean | undefined): ListFormat | undefined {
   return listFormats.find((name) => test(textFormats[name]));
+}
+
+/** A ZIP archive stores the names of its files uncompressed. Those in its last bytes are not of an embedded document. */
+function isZipWith(bytes: Buffer, name: string): boolean {
+  const directory = bytes.lastIndexOf('PK\u0003\u0004');
+  return bytes.toString('latin1', 0, 2) === 'PK' && directory >= 0 && bytes.includes(name, directory);
 }
 
 /** An entry, and no Markdown link before it. */

@@ -18,7 +18,7 @@ describe('a list that cannot be read', () => {
   it.each([
     ['a missing file', ['nothing.md'], 1, /There is no file nothing\.md/],
     ['a folder', ['folder'], 1, /folder is a folder; expected a reading list/],
-    ['a binary file', ['binary.md'], 1, /binary\.md is not a list in Markdown: it is a PNG image/],
+    ['a binary file', ['binary.md'], 1, /binary\.md is not a list: it is a PNG image/],
     ['an address while offline', ['https://127.0.0.1:1/list.md'], 1, /was not fetched: this run is offline/],
     ['a format that is none', ['--format', 'word', 'x.md'], 1, /x\.md/],
     [

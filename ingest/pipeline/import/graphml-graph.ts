@@ -2,6 +2,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { XMLParser } from 'fast-xml-parser';
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { decodeBytes } from '../../read/entry/encoding.ts';
 import { type ReadyItem, readyPaper, toAuthors, toYear } from './ready-graph.ts';
 
 /** The whole document is held while it is read; larger graphs come as CSV. */
@@ -23,7 +24,7 @@ export async function* readGraphml(path: string): AsyncGenerator<ReadyItem> {
       hint: 'Give the graph as papers.csv and citations.csv instead.',
     });
   }
-  const { names, graph } = parseDocument(await readFile(path, 'utf8'), path);
+  const { names, graph } = parseDocument(decodeBytes(await readFile(path)), path);
   for (const [at, node] of (graph.node ?? []).entries()) {
     if (node.id === undefined) throw new StemmaError('bad-input', `${path}, node ${at + 1}: expected an id.`);
     yield { paper: paperOf(node.id, attributesOf(node, names)) };

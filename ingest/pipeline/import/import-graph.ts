@@ -8,7 +8,7 @@ import { StemmaError } from '../../../graph/model/errors.ts';
 import { type LeftOut, StagedGraph, stagingFiles } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
-import { readCsv } from './csv-graph.ts';
+import { readCsv, readWorkbook } from './csv-graph.ts';
 import { readGraphml } from './graphml-graph.ts';
 import { readJsonl } from './jsonl-graph.ts';
 import { readPajek } from './pajek-graph.ts';
@@ -30,6 +30,7 @@ export interface ImportOptions {
     /** Identifies the selection: an interrupted import resumes only with the same key. */
     readonly key: string;
   };
+  readonly onWarning?: (warning: string) => void;
   readonly onProgress?: (progress: ImportProgress) => void;
 }
 
@@ -38,6 +39,7 @@ const readers: Readonly<Record<string, ReadGraph>> = {
   '.tsv': readCsv,
   '.net': readPajek,
   '.paj': readPajek,
+  '.xlsx': readWorkbook,
   '.graphml': readGraphml,
   '.jsonl': readJsonl,
   '.ndjson': readJsonl,
@@ -94,10 +96,15 @@ interface GraphFile {
   readonly read: () => AsyncIterable<ReadyItem>;
 }
 
-async function openFile(path: string, { name, reversed, slice }: ImportOptions): Promise<GraphFile> {
+async function openFile(
+  path: string,
+  { name, reversed, slice, onWarning = () => {} }: ImportOptions,
+): Promise<GraphFile> {
   const reader = slice?.read ?? readers[extname(path).toLowerCase()];
   if (reader === undefined) {
-    throw new StemmaError('wrong-use', `${path}: graphs are read from ${Object.keys(readers).join(' ')} files.`);
+    throw new StemmaError('wrong-use', `${path}: graphs are read from ${Object.keys(readers).join(' ')} files.`, {
+      hint: 'stemma ingest reads lists, and the exports of Web of Science and Scopus with their references.',
+    });
   }
   const { size, mtimeMs } = await stat(path).catch((cause: NodeJS.ErrnoException) => {
     if (cause.code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
@@ -105,7 +112,7 @@ async function openFile(path: string, { name, reversed, slice }: ImportOptions):
   });
   return {
     stamp: JSON.stringify([resolve(path), size, mtimeMs, name, reversed, slice?.key]),
-    read: () => reader(path),
+    read: () => reader(path, onWarning),
   };
 }
 

@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { decodeStream } from '../../read/entry/encoding.ts';
 
 export interface JsonLine {
   readonly value: Record<string, unknown>;
@@ -23,7 +24,6 @@ export async function* jsonLines(path: string, shorten = (line: string) => line)
   }
 }
 
-const newline = 10;
 const chunkSize = 1 << 20;
 /** Works with thousands of authors have a few megabytes. */
 const longestLine = 100 * chunkSize;
@@ -33,24 +33,21 @@ async function* linesOf(path: string): AsyncGenerator<string> {
   const chunks: AsyncIterable<Buffer> = path.endsWith('.gz')
     ? pipeline(file, createGunzip({ chunkSize }), () => {})
     : file;
-  const begun: Buffer[] = [];
+  let begun = '';
   try {
-    for await (const chunk of chunks) {
-      let start = 0;
-      for (let end = chunk.indexOf(newline); end >= 0; end = chunk.indexOf(newline, start)) {
-        const last = chunk.subarray(start, end);
-        yield (begun.length === 0 ? last : Buffer.concat([...begun.splice(0), last])).toString();
-        start = end + 1;
-      }
-      begun.push(chunk.subarray(start));
-      if (begun.reduce((sum, { length }) => sum + length, 0) > longestLine) throw new Error('a line has over 100 MB');
+    for await (const text of decodeStream(chunks)) {
+      const lines = text.split('\n');
+      lines[0] = begun + lines[0];
+      begun = lines.pop()!;
+      if (begun.length > longestLine) throw new Error('a line has over 100 MB');
+      yield* lines;
     }
   } catch (cause) {
     throw new StemmaError('bad-input', `${path} cannot be read to its end: ${(cause as Error).message}.`, { cause });
   } finally {
     file.destroy();
   }
-  yield Buffer.concat(begun).toString();
+  yield begun;
 }
 
 function parseLine(line: string, path: string, number: number): Record<string, unknown> {

@@ -27,7 +27,7 @@ export type ReadyItem =
   | { readonly untitled: string };
 
 /** Items in any order; a citation may name papers that come later, or never. */
-export type ReadGraph = (path: string) => AsyncIterable<ReadyItem>;
+export type ReadGraph = (path: string, warn: (warning: string) => void) => AsyncIterable<ReadyItem>;
 
 /** What a file calls a paper, as the id it gets here: a DOI or arXiv id in canonical form, else `name:id`. */
 function readyId(name: string, id: string, doi: string | null): string {

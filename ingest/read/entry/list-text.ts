@@ -14,7 +14,9 @@ export const deepestNesting = 200;
 
 const signatures: readonly (readonly [prefix: string, what: string])[] = [
   ['%PDF-', 'a PDF file'],
-  ['PK\u0003\u0004', 'a ZIP archive or office document'],
+  ['PK\u0003\u0004', 'a ZIP archive, but no complete .xlsx or .docx file'],
+  ['\u00d0\u00cf\u0011\u00e0', 'an old or password-protected Office file; save it as .xlsx or .docx without password'],
+  ['{\\rtf', 'an RTF document; save it as .docx'],
   ['\u001f\u008b', 'a gzip archive'],
   ['\u0089PNG', 'a PNG image'],
   ['\u00ff\u00d8\u00ff', 'a JPEG image'],
@@ -43,14 +45,19 @@ export function decodeListBytes(bytes: Uint8Array, name: string): string {
   }
 }
 
+/** @param head the first characters, or the first bytes as Latin-1 */
+export function refuseBinary(head: string, name: string): void {
+  const known = signatures.find(([prefix]) => head.startsWith(prefix));
+  if (known !== undefined) throw notText(name, `it is ${known[1]}`);
+}
+
 /**
  * Checks text before it is parsed and returns it without byte order mark and with `\n` line ends.
  * @throws StemmaError `bad-input` for binary content or absurd nesting, `too-large` beyond `limit` characters.
  */
 export function checkListText(text: string, name: string, limit: number): string {
   if (text.length > limit) throw tooLarge(name, text.length, 'characters', limit);
-  const known = signatures.find(([prefix]) => text.startsWith(prefix));
-  if (known !== undefined) throw notText(name, `it is ${known[1]}`);
+  refuseBinary(text, name);
   const nul = text.indexOf('\u0000');
   if (nul >= 0) throw notText(name, `line ${lineOf(text, nul)} contains a NUL character, so it is a binary file`);
   if (replacementShare(text) > 0.01) throw notText(name, 'it is not valid UTF-8');
@@ -101,8 +108,8 @@ function lineOf(text: string, at: number): number {
 }
 
 function notText(name: string, what: string): StemmaError {
-  return new StemmaError('bad-input', `${name} is not a list in Markdown: ${what}`, {
-    hint: 'Give a Markdown file, or name the format.',
+  return new StemmaError('bad-input', `${name} is not a list: ${what}`, {
+    hint: 'stemma ingest --help names the formats that are read.',
   });
 }
 

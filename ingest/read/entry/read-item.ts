@@ -59,6 +59,8 @@ export interface PaperMention extends CitationReading {
   readonly record?: BibliographicRecord;
   /** What the paper cites, where the file says so. They become citations of `record`. */
   readonly references?: readonly CitedReference[];
+  /** How many works it cites, where `references` has only some of them. */
+  readonly referenceCount?: number;
 }
 
 export interface ReadItem extends ListItem {

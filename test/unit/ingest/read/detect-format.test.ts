@@ -20,17 +20,18 @@ describe('the format of a list', () => {
     ['list', '[1] L. Lamport. Paxos made simple. 2001.', 'text'],
     ['-', '10.1145/279227.279229\narXiv:1706.03762', 'text'],
     ['-', '', 'text'],
+    ['x.txt', 'PMID- 123\nTI  - A', 'medline'],
+    ['x.txt', 'PMID- 123\nPMID- 124', 'text'],
+    ['x.txt', '%0 Journal Article', 'endnote'],
+    ['savedrecs.txt', 'FN Clarivate Analytics Web of Science', 'wos'],
+    ['savedrecs.txt', 'PT\tAU\tTI\tSO\n', 'table'],
+    ['-', 'Title;Year\nPeat;2001', 'table'],
+    ['-', 'Each line has: venue, title, year\nPeat', 'text'],
+    ['-', '| Title | Year |\n|---|---|\n| [Peat](a.pdf) | 2001 |', 'markdown'],
     ['C#-papers.md', 'Paxos Made Simple', 'markdown'],
     ['x.unknown', 'Paxos Made Simple', 'text'],
   ])('of %s with %j is %s', (name, text, format) => {
     expect(detectFormat(text, name)).toBe(format);
-  });
-
-  it.each([
-    ['PMID- 123\nTI  - A', 'PubMed'],
-    ['%0 Journal Article', 'EndNote'],
-  ])('is refused by name where no reader exists: %s', (text, what) => {
-    expect(() => detectFormat(text, 'x.txt')).toThrow(what);
   });
 
   it('can be named, in usual words', () => {
@@ -42,7 +43,7 @@ describe('the format of a list', () => {
       'text',
       'html',
     ]);
-    expect(() => parseListFormat('docx')).toThrow(/docx/);
+    expect(() => parseListFormat('rtf')).toThrow(/rtf/);
   });
 
   it('given outweighs the one that shows', () => {

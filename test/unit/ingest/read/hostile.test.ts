@@ -6,7 +6,7 @@ import { readWithinLimits } from '../../../../ingest/read/reading-limits.ts';
 
 const length = 24_000;
 
-const ordinary: Readonly<Record<ListFormat, string>> = {
+const ordinary: Record<string, string> = {
   markdown: repeat('- [The part-time parliament](https://example.org/a.pdf). L. Lamport, 1998\n'),
   html: `<!doctype html><ul>${repeat('<li><a href="a.pdf">The part-time parliament</a>, 1998')}`,
   bibtex: repeat('@article{a, title = {The part-time parliament}, author = {Lamport, L.}, year = 1998}\n'),

@@ -1,0 +1,59 @@
+/** The reference list of a record in a database export. Its layout is told from its text, whatever the file's format. */
+import { toAuthor } from '../../../graph/names/name-parts.ts';
+import { readCitation } from '../citation/read-citation.ts';
+import { readPeople } from '../entry/people.ts';
+import type { CitedReference } from '../entry/read-item.ts';
+import { joinScopusPieces, readScopusReference } from './scopus-reference.ts';
+import { identifierIn, isWosReference, readWosReference } from './wos-reference.ts';
+
+export type CitedReferenceReader = (field: string) => CitedReference[];
+
+/** Longer texts are no references, and would slow the patterns down. */
+const maxLength = 5000;
+
+/** A reader for one file. The papers of an export cite the same works over and over, so each text is read once. */
+export function citedReferenceReader(): CitedReferenceReader {
+  const known = new Map<string, CitedReference>();
+  return (field) => {
+    const { texts, read } = layoutOf(field);
+    return texts.map((text) => {
+      const reference = known.get(text) ?? read(text.slice(0, maxLength));
+      known.set(text, reference);
+      return reference;
+    });
+  };
+}
+
+function layoutOf(field: string): { texts: string[]; read: (text: string) => CitedReference } {
+  if (/^\[[^\]]*\]\|/.test(field)) return { texts: field.split(/; ?(?=\[)/), read: readDimensionsReference };
+  const hasLines = field.includes('\n') && !/\(\d{4}\)[^\n;]{0,500};\s/.test(field);
+  const pieces = field
+    .split(hasLines ? '\n' : /;(?:\s|$)/)
+    .map((piece) => piece.replace(/\s{2,}|\n/g, ' ').trim())
+    .filter((piece) => /\p{L}|\d\/\d/u.test(piece) && !/^\[?no title captured/i.test(piece));
+  if (field.includes(', ') && pieces.filter(isWosReference).length * 2 >= pieces.length)
+    return { texts: pieces.map((piece) => piece.replace(/\.$/, '')), read: readWosReference };
+  if (hasLines || !/\(\d{4}\)(?!\.)/.test(field)) return { texts: pieces, read: readPrintedReference };
+  return { texts: joinScopusPieces(pieces), read: (text) => readScopusReference(text) ?? readPrintedReference(text) };
+}
+
+/** "[authors]|[their ids]|source|year|volume|issue|pages|DOI|id|times cited" */
+function readDimensionsReference(text: string): CitedReference {
+  const [names = '', , venue, year, volume, , pages, doi = ''] = text.split('|');
+  const authors = readPeople(`${names.slice(1, -1)};`).map(toAuthor);
+  return {
+    raw: [authors[0]?.name, year, venue, volume, pages].filter(Boolean).join(', '),
+    title: null,
+    authors,
+    year: /^\d{4}$/.test(year ?? '') ? Number(year) : null,
+    venue: venue || null,
+    identifiers: identifierIn(doi),
+    print: { ...(volume && { volume }), ...(pages && { pages }) },
+  };
+}
+
+function readPrintedReference(raw: string): CitedReference {
+  const { readings, identifiers } = readCitation(raw);
+  const { title, authors, year, venue } = readings[0]!;
+  return { raw, title: title || null, authors: authors.map((name) => ({ name })), year, venue, identifiers };
+}

@@ -1,0 +1,107 @@
+/**
+ * Scopus's cited references. Commas separate all their parts, and there are two layouts:
+ *
+ *   until 2022   Adams, J.M., Cory, S., The title (2007) Oncogene, 26 (9), pp. 1324-1337. , DOI 10.…
+ *   since then   Adams J.M., Cory S., The title, Oncogene, 26, 9, pp. 1324-1337, (2007)
+ *
+ * The newest exports also put semicolons between the authors, as between the references.
+ */
+import { isUnnamed, toAuthor } from '../../../graph/names/name-parts.ts';
+import { readPerson } from '../entry/people.ts';
+import type { CitedReference } from '../entry/read-item.ts';
+import { identifierIn } from './wos-reference.ts';
+
+const surname = String.raw`(?:[\p{L}'’‐-]+ ){0,3}[\p{L}'’‐-]{2,}(?: Jr\.)?`;
+const dotted = String.raw`(?:-?\p{Lu}\p{Ll}?\.[ -]?){1,5}`;
+const leadingName = new RegExp(
+  String.raw`^(${surname}(?:, ${dotted}| ${dotted}| \p{Lu}(?:-?\p{Lu}){0,2}\.?)|[Ee]t al\.)(?:, (?:Jr\.?|III?))?(?:[,;] |$)`,
+  'u',
+);
+/** Some exports name the first author alone, in full: "Aria, Massimo, The title, …". */
+const fullName =
+  /^((?:\p{Ll}{2,3} ){0,2}\p{Lu}[\p{L}'’-]+, \p{Lu}[\p{L}-]+(?: \p{Lu}[\p{L}.-]+){0,2}), (?=[^,\d(]*\p{L}{3} )/u;
+const yearLast = /, \((\d{4})\)$/;
+const yearInside = /^(.*?)\((\d{4})\)(?:,? (?!\(\d{4}\))(.*))?$/;
+const pagesPart = /^pp?\. (\S+?)\.?$/;
+const numberPart = /^(?:[A-Z]{0,4}[ -]?\d[\w–/-]*(?: [A-Z]+\.?(?: \d+)?)?|[IVXL]+|(?:SUPPL|PART|SPEC)\b.*)$/;
+
+interface Parts {
+  readonly title: string | undefined;
+  readonly venue: string | undefined;
+  readonly year: string;
+  readonly volume: string | undefined;
+  readonly pages: string | undefined;
+}
+
+/** Joins again what a semicolon inside a reference has separated: its authors, or its title and its remarks. */
+export function joinScopusPieces(pieces: readonly string[]): string[] {
+  const references: string[] = [];
+  const isYearLast =
+    pieces.filter((piece) => yearLast.test(piece)).length > pieces.filter((piece) => /\(\d{4}\) /.test(piece)).length;
+  let isOpen = false;
+  let isName = false;
+  for (const piece of pieces) {
+    const name = leadingName.exec(piece)?.[0];
+    const hasYear = /\(\d{4}\)/.test(piece);
+    const isRemark = !isYearLast && !hasYear && references.length > 0 && !piece.includes('://');
+    const continues: boolean = isName || (name === undefined && (isOpen || isRemark));
+    references.push(continues ? `${references.pop()}; ${piece}` : piece);
+    isName = name === piece;
+    isOpen = !hasYear && (name !== undefined || (continues && isOpen));
+  }
+  return references;
+}
+
+/** @returns null for a text in neither layout */
+export function readScopusReference(raw: string): CitedReference | null {
+  const names: string[] = [];
+  let rest = raw;
+  for (let name = leadingName.exec(rest); name !== null; name = leadingName.exec(rest)) {
+    // "Structure of DNA, Nature, …" is a title: the last author always ends in a full stop.
+    if (names.at(-1)?.endsWith('.') && !name[1]!.endsWith('.') && !leadingName.test(rest.slice(name[0].length))) break;
+    names.push(name[1]!);
+    rest = rest.slice(name[0].length);
+  }
+  const full = names.length === 0 && yearLast.test(raw) ? fullName.exec(raw) : null;
+  if (full !== null) [names[0], rest] = [full[1]!, raw.slice(full[0].length)];
+  const parts = yearLast.test(raw)
+    ? newerParts(rest)
+    : (olderParts(rest) ?? (names.length > 0 ? newerParts(`${rest}, ()`) : null));
+  if (parts === null) return null;
+  const { title, venue, year, volume, pages } = parts;
+  // What stands alone is a book's title, or the journal of an article that is cited without title.
+  const isBook = !title && (volume === undefined || (pages === undefined && (venue ?? '').split(' ').length > 6));
+  const authors = names.flatMap((name) => readPerson(name) ?? []).map(toAuthor);
+  return {
+    raw,
+    title: (isBook ? venue : title) || null,
+    authors: names.some(isUnnamed) ? [...authors, { name: 'et al.' }] : authors,
+    year: Number(year) || null,
+    venue: (!isBook && venue) || null,
+    identifiers: identifierIn(/\b10\.\d{4,9}\/\S+|arxiv:\s?\S+\d/i.exec(raw)?.[0] ?? ''),
+    print: { ...(volume && { volume }), ...(pages && { pages }) },
+  };
+}
+
+function olderParts(text: string): Parts | null {
+  const [, title, year, tail = ''] = yearInside.exec(text) ?? [];
+  if (year === undefined) return null;
+  const [published = ''] = tail.split(/[.,] ,(?: |$)/);
+  const venue = published.replace(/(?:^|, )(?:pp?\. |\(|[A-Z]{0,4}-?\d|https?:).*$/, (cut, at) =>
+    at === 0 && /^[\dA-Z]/.test(cut) ? cut.split(', ')[0]! : '',
+  );
+  const numbers = published.slice(venue.length);
+  const pages = /\bpp?\. ([\w-]+)/.exec(numbers)?.[1];
+  return { title: title!.trim(), venue, year, volume: /^, ([A-Z]{0,4}-?\d+)/.exec(numbers)?.[1], pages };
+}
+
+function newerParts(text: string): Parts {
+  const parts = text.split(', ');
+  const year = parts.pop()!.slice(1, -1);
+  const pages = pagesPart.exec(parts.at(-1) ?? '')?.[1];
+  if (pages !== undefined) parts.pop();
+  let volume: string | undefined;
+  while (parts.length > 1 && numberPart.test(parts.at(-1)!)) volume = parts.pop();
+  const venue = parts.pop();
+  return { title: parts.join(', '), venue, year, volume, pages };
+}
