@@ -7,14 +7,14 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
-const programs = ['cli/main', 'cli/cluster-worker', 'data/build/build', 'docs/site/build'];
+const programs = ['app/index', 'cli/main', 'cli/cluster-worker', 'data/build/build', 'docs/site/build'];
 
 /** @param also modules that tests run in a process of their own */
 export async function bundle(also = []) {
   const { dependencies, devDependencies } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
   // Names of parts change with what is in them, so those of the last build would stay. Vite builds the page, `docs/site` the documentation.
   for (const name of existsSync(`${root}dist`) ? readdirSync(`${root}dist`) : []) {
-    if (name !== 'web' && name !== 'docs') rmSync(`${root}dist/${name}`, { recursive: true });
+    if (!['web', 'docs', 'types'].includes(name)) rmSync(`${root}dist/${name}`, { recursive: true });
   }
   await build({
     cwd: root,

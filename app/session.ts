@@ -28,14 +28,18 @@ export interface Overrides {
 
 /** The configuration of the workspace in use. */
 export function configure(overrides: Overrides = {}): Config {
-  const home = configureHome(overrides);
+  return workspaceInUse(configureHome(overrides), overrides.store);
+}
+
+/** @param store as an option gave it, not the environment */
+export function workspaceInUse(home: Config, store: string | undefined): Config {
   const namesFile = home.library !== join(home.home, 'stemma.db');
   const config = inWorkspace(home, home.workspace ?? (namesFile ? defaultWorkspace : chosenWorkspace(home)));
-  if (config.workspace === defaultWorkspace || overrides.store === undefined) return config;
+  if (config.workspace === defaultWorkspace || store === undefined) return config;
   if (namesFile)
     throw new StemmaError('wrong-use', `--store names a file, but the workspace ${config.workspace} has its own.`);
   // The option is for the workspace in use; the variable stays that of the default one.
-  return { ...config, store: home.store, root: readGiven({}).root };
+  return { ...config, store: home.store, root: readConfig({ ...process.env, STEMMA_HOME: home.home }).root };
 }
 
 /** The configuration of the home, before a workspace is chosen. */

@@ -37,6 +37,7 @@ export const contents: readonly Section[] = [
       { name: 'sources', label: 'The network, and keys' },
       { name: 'neo4j', label: 'Use Neo4j' },
       { name: 'assistant', label: 'Ask from an assistant' },
+      { name: 'library', label: 'Use it from a program' },
       { name: 'large-graphs', label: 'Bring in a whole field' },
       { name: 'back-up', label: 'Back up and move' },
       { name: 'operating', label: 'Run it for others' },
