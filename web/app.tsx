@@ -14,6 +14,7 @@ import { PaperPanel } from './panels/paper/paper-panel.tsx';
 import { SearchBox } from './panels/search/search-box.tsx';
 import { Tray } from './panels/tray/tray.tsx';
 import { EmptyGraph, Waiting } from './panels/waiting.tsx';
+import { WorkspaceMenu } from './panels/workspaces/workspace-menu.tsx';
 import { ShareMenu } from './share/share-menu.tsx';
 import { ExplorerContext, useExplorer } from './state/context.ts';
 import type { Explorer } from './state/explorer.ts';
@@ -51,6 +52,7 @@ function Header() {
           Stemma
         </a>
       </h1>
+      <WorkspaceMenu />
       <SearchBox />
       <Examples />
       <button type="button" class="button" onClick={() => actions.openAdding()}>

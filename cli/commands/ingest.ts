@@ -3,7 +3,8 @@
 import { bundledPlan, type IngestPlan, listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
-import { StemmaError } from '../../graph/index.ts';
+import { isUnrelated } from '../../app/unrelated-list.ts';
+import { type GraphStore, StemmaError } from '../../graph/index.ts';
 import { planRequest } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runPlan } from '../run/ingesting.ts';
@@ -61,12 +62,20 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
       if (options.json !== true) process.stderr.write(told.join(''));
       const asJson = () => `${JSON.stringify({ ...report, counts: stores.library.works.evidenceCounts() })}\n`;
       process.stdout.write(options.json === true ? asJson() : describeReport(report));
+      if (options.json !== true && options.bundled !== true) await offerWorkspace(stores.graph, report.lists);
       if (report.online.missing.length > 0) process.exitCode = exitCodes.partsMissing;
     }
   } finally {
     await online.open.close();
     await closeStores(stores);
   }
+}
+
+async function offerWorkspace(graph: GraphStore, lists: readonly { readonly id: string }[]): Promise<void> {
+  // Lists that are given together are meant to be together. A graph that cannot be reached is reported elsewhere.
+  if (lists.length !== 1 || !(await isUnrelated(graph, lists[0]!.id).catch(() => false))) return;
+  process.stderr.write(`These papers share almost no references with your other lists. To keep them apart:
+  stemma workspaces create NAME, the same ingest with --workspace NAME, then stemma lists remove ${lists[0]!.id} --prune\n`);
 }
 
 /** Options that take several words take the list as well when it stands behind them. */

@@ -3,10 +3,11 @@
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type ListSummary, StemmaError, summarizeList } from '../../graph/index.ts';
-import { followIfThere, ingest, type Library, type Stores } from '../../ingest/index.ts';
+import { followIfThere, ingest, type Library, prune, type Stores } from '../../ingest/index.ts';
 import { counted } from '../text/report.ts';
 
 export interface ListsCommandOptions extends Overrides {
+  readonly prune?: boolean;
   readonly json?: boolean;
 }
 
@@ -48,7 +49,11 @@ export async function removeListCommand(ids: readonly string[], options: ListsCo
     const report = await ingest(stores, { lists: [], collections: [], sources: [], removeLists: ids });
     const { removedPapers } = report.changed;
     const with_ = removedPapers === 0 ? '' : `, and ${counted(removedPapers, 'paper')} that only its lines named`;
-    process.stderr.write(`Removed ${ids.join(', ')}${with_}. Its papers stay until you run stemma prune.\n`);
+    const rest =
+      options.prune === true
+        ? `Pruned ${counted((await prune(stores, { dry: false })).papers, 'paper')}.`
+        : 'Its papers stay until you run stemma prune.';
+    process.stderr.write(`Removed ${ids.join(', ')}${with_}. ${rest}\n`);
   });
 }
 

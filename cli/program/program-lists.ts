@@ -49,6 +49,7 @@ export function addLists(program: Command): void {
     .command('remove')
     .argument('<lists...>', 'their ids')
     .description('remove lists from the graph, with their entries and decisions')
+    .option('--prune', 'also remove the papers that no other list leads to')
     .option(...storeOption)
     .addHelpText('after', '\nExample:\n  stemma lists remove papers && stemma prune\n')
     .action(async (ids, _options, command: Command) =>

@@ -22,7 +22,7 @@ export function runInProcess(config: Config, main: string): RunTask {
     new Promise((resolve, reject) => {
       const child = spawn(
         process.execPath,
-        [`--max-old-space-size=${mostMemory}`, main, ...argumentsOf(task), ...ownStore],
+        [`--max-old-space-size=${mostMemory}`, main, ...argumentsOf(task).toSpliced(1, 0, ...ownStore)],
         {
           env: { ...process.env, ...env },
           stdio: ['ignore', 'pipe', 'pipe'],
@@ -61,6 +61,7 @@ export function runInProcess(config: Config, main: string): RunTask {
 
 function argumentsOf(task: IngestTask): string[] {
   if (task.kind === 'decisions') return ['review', task.list, '--apply', '--json'];
+  if (task.kind === 'remove') return ['lists', 'remove', ...(task.prune ? ['--prune'] : []), '--', task.list];
   if (task.kind === 'update') return ['update', '--json'];
   if (task.kind === 'demo') return ['demo', task.action, '--json'];
   if (task.kind === 'expand') {

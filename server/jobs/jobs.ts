@@ -12,6 +12,7 @@ export type IngestTask =
   /** The decisions on a list that the store has. */
   | { readonly kind: 'decisions'; readonly list: string }
   | { readonly kind: 'expand'; readonly paper: string; readonly citations: number; readonly references: boolean }
+  | { readonly kind: 'remove'; readonly list: string; readonly prune: boolean }
   | { readonly kind: 'update' }
   | { readonly kind: 'demo'; readonly action: 'add' | 'remove' };
 

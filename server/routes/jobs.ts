@@ -1,11 +1,13 @@
 /** Ingests: starting one of a posted list, watching and cancelling it. */
+
+import { z } from 'zod';
 import { type Job, keepPosted, removePosted } from '../../ingest/index.ts';
 import { EventsReply } from '../http/events.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { isEnded } from '../jobs/jobs.ts';
 import { startPosted } from '../jobs/resume.ts';
 import { jobPage, jobParams, longestList, newListBody, runningJob } from '../schemas/jobs.ts';
-import { noQuery } from '../schemas/parameters.ts';
+import { listParams, noQuery } from '../schemas/parameters.ts';
 
 export const jobRoutes: readonly AnyRoute[] = [
   route({
@@ -39,6 +41,22 @@ export const jobRoutes: readonly AnyRoute[] = [
         await removePosted(path);
         throw error;
       }
+    },
+  }),
+  route({
+    method: 'delete',
+    path: '/api/lists/{list}',
+    summary: 'Remove a list with its entries and decisions; the answer is the job',
+    example: '/api/lists/consensus?prune=true',
+    writes: true,
+    params: listParams,
+    query: z.strictObject({
+      prune: z.boolean().default(false).describe('Also remove the papers that no other list leads to'),
+    }),
+    response: runningJob,
+    handle: async ({ params, query }, { engine, jobs }) => {
+      const { id, title } = await engine.list(params.list);
+      return jobs.start({ kind: 'remove', list: id, ...query }, `removal of ${title}`);
     },
   }),
   route({

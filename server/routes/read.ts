@@ -8,6 +8,10 @@ import { noQuery, paperParams } from '../schemas/parameters.ts';
 const papersRead = z
   .strictObject({
     isKept: z.boolean().describe('Whether this server keeps them; with a token set, each browser does'),
+    workspace: z
+      .string()
+      .exactOptional()
+      .describe('An id under which a browser keeps those of a workspace other than the default'),
     items: z.array(z.strictObject({ id: z.string(), date: z.string() })).describe('By id'),
   })
   .meta({ id: 'PapersRead' });
@@ -20,8 +24,11 @@ export const readRoutes: readonly AnyRoute[] = [
     example: '/api/read',
     query: noQuery,
     response: papersRead,
-    handle: async (_, { engine, config }) => {
-      if (config.token !== null) return { isKept: false, items: [] };
+    handle: async (_, { engine, config, library }) => {
+      // The library's id outlasts a rename.
+      const own =
+        library === null || config.home === config.root.home ? {} : { workspace: library.notes.state().library };
+      if (config.token !== null) return { isKept: false, items: [], ...own };
       return answerOf(engine, await readPapers(readPapersFile(config.home)));
     },
   }),

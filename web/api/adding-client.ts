@@ -28,18 +28,30 @@ export interface AddingApi {
   add(list: NewList): Promise<RunningJob>;
   /** Calls back with the whole job at each change until it is over; rejects when the server is gone. */
   watch(job: RunningJob, onChange: (job: RunningJob) => void): Promise<RunningJob>;
+  /** Waits for its end; rejects unless it is done. */
+  finish(job: RunningJob): Promise<void>;
+  /** Removes a list, and the papers that no other list leads to. */
+  remove(list: string): Promise<void>;
   stop(job: string): Promise<void>;
   review(list: string): Promise<readonly ReviewItem[]>;
   decide(list: string, decision: Decision): Promise<Decided>;
 }
 
-export function createAddingApi(ask: typeof fetch = (...request) => fetch(...request)): AddingApi {
-  const send = sender(ask);
+/** @param page the path of another workspace's page */
+export function createAddingApi(ask: typeof fetch = (...request) => fetch(...request), page?: string): AddingApi {
+  const send = sender(ask, page);
   const post = async <T>(address: string, body: unknown) => (await (await send(address, jsonBody(body))).json()) as T;
   const listPath = (id: string, rest: string) => `/api/lists/${encodeURIComponent(id)}/${rest}`;
+  const finish = async (job: RunningJob) => {
+    const { status, problem } = await watch(job, () => {}, page);
+    if (status !== 'done') throw new ApiError('internal', problem ?? 'The job was stopped.');
+  };
   return {
     add: (list) => post('/api/lists', list),
-    watch,
+    watch: (job, onChange) => watch(job, onChange, page),
+    finish,
+    remove: async (list) =>
+      finish(await (await send(`/api/lists/${encodeURIComponent(list)}?prune=true`, { method: 'DELETE' })).json()),
     stop: async (job) => {
       await send(`/api/jobs/${encodeURIComponent(job)}/cancel`, { method: 'POST' });
     },
@@ -51,10 +63,10 @@ export function createAddingApi(ask: typeof fetch = (...request) => fetch(...req
   };
 }
 
-function watch(job: RunningJob, onChange: (job: RunningJob) => void): Promise<RunningJob> {
+function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: string): Promise<RunningJob> {
   return new Promise((resolve, reject) => {
     let current = job;
-    const events = new EventSource(besidePage(`/api/jobs/${encodeURIComponent(job.id)}/events`));
+    const events = new EventSource(besidePage(`/api/jobs/${encodeURIComponent(job.id)}/events`, page));
     const on = <T>(name: string, change: (told: T) => RunningJob) =>
       events.addEventListener(name, ({ data }: MessageEvent<string>) => {
         current = change(JSON.parse(data) as T);

@@ -8,6 +8,7 @@ export type PapersRead = ReadonlyMap<string, string>;
 
 interface ServerAnswer {
   readonly isKept: boolean;
+  readonly workspace?: string;
   readonly items: readonly { readonly id: string; readonly date: string }[];
 }
 
@@ -19,18 +20,20 @@ export interface PapersReadApi {
 
 /** @param send asks the server, and throws when it answers with an error */
 export function papersReadApi(send: (address: string, init: RequestInit) => Promise<Response>): PapersReadApi {
+  let storageName = defaultStorage;
   let isServers: boolean | undefined;
   const papersRead = async (signal?: AbortSignal): Promise<PapersRead> => {
     const response = await send('/api/read', signal === undefined ? {} : { signal });
     const answer = (await response.json()) as ServerAnswer;
     isServers = answer.isKept;
-    return isServers ? datesOf(answer) : keptHere();
+    if (answer.workspace !== undefined) storageName = `${defaultStorage}.${answer.workspace}`;
+    return isServers ? datesOf(answer) : keptHere(storageName);
   };
   return {
     papersRead,
     async markRead(id, isRead) {
       if (isServers === undefined) await papersRead();
-      if (isServers === false) return keepHere(id, isRead);
+      if (isServers === false) return keepHere(storageName, id, isRead);
       const response = await send(`/api/read/${encodeURIComponent(id)}`, { method: isRead ? 'PUT' : 'DELETE' });
       return datesOf((await response.json()) as ServerAnswer);
     },
@@ -41,9 +44,9 @@ function datesOf({ items }: ServerAnswer): PapersRead {
   return new Map(items.map(({ id, date }) => [id, date]));
 }
 
-const storageName = 'stemma.read';
+const defaultStorage = 'stemma.read';
 
-function keptHere(): PapersRead {
+function keptHere(storageName: string): PapersRead {
   try {
     const kept: unknown = JSON.parse(localStorage.getItem(storageName) ?? '{}');
     return new Map(Object.entries(kept as Record<string, string>));
@@ -53,8 +56,8 @@ function keptHere(): PapersRead {
 }
 
 /** @throws DOMException when the browser keeps nothing for this page */
-function keepHere(id: string, isRead: boolean): PapersRead {
-  const papers = new Map(keptHere());
+function keepHere(storageName: string, id: string, isRead: boolean): PapersRead {
+  const papers = new Map(keptHere(storageName));
   if (isRead) papers.set(id, new Date().toISOString().slice(0, 10));
   else papers.delete(id);
   localStorage.setItem(storageName, JSON.stringify(Object.fromEntries(papers)));

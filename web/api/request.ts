@@ -15,21 +15,24 @@ export class ApiError extends Error {
 }
 
 /** The page may stand under a path of a proxy: what belongs to the server is asked for relative to the page. */
-export function besidePage(path: string): string {
-  return `.${path}`;
+export function besidePage(path: string, page = './'): string {
+  return page + path.slice(1);
 }
 
 /** Rejects with an ApiError when the server does not answer, or answers that it cannot. */
 export type Send = (address: string, init: RequestInit) => Promise<Response>;
 
-/** @param ask `fetch`, or what stands in for it */
-export function sender(ask: typeof fetch): Send {
+/**
+ * @param ask `fetch`, or what stands in for it
+ * @param page the path of another workspace's page
+ */
+export function sender(ask: typeof fetch, page?: string): Send {
   return async (address, init) => {
     const token = keptToken();
     const headers = token === null ? {} : { headers: { ...init.headers, Authorization: `Bearer ${token}` } };
     let response: Response;
     try {
-      response = await ask(besidePage(address), { ...init, ...headers });
+      response = await ask(besidePage(address, page), { ...init, ...headers });
     } catch (error) {
       if (error instanceof DOMException && error.name === 'AbortError') throw error;
       throw new ApiError('offline', 'The server does not answer.', 'Is it still running?');

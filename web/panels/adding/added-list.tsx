@@ -13,6 +13,7 @@ import {
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, count } from '../paper-words.ts';
+import { WorkspaceOffer } from '../workspaces/workspace-offer.tsx';
 import { OpenLine } from './open-line.tsx';
 
 interface Props {
@@ -45,6 +46,16 @@ export function AddedListView(props: Props) {
             </li>
           ))}
         </ul>
+      )}
+      {read !== null && job !== null && (
+        <WorkspaceOffer
+          given={given}
+          list={read}
+          isWhole={
+            (given.adds !== true || read.entries.length <= (given.text === undefined ? 1 : lines.length)) &&
+            read.entries.every(({ decidedBy }) => decidedBy === 'rule')
+          }
+        />
       )}
       {read !== null && <Groups {...props} groups={groupsOf(list)} listId={read.id} />}
     </section>

@@ -1,6 +1,7 @@
 /** Papers of a subject, of the whole field or of an answer; or a reading list line by line. */
 import { Heading } from '../../panels/heading.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
+import { RemoveList } from '../../panels/lists/remove-list.tsx';
 import { count } from '../../panels/paper-words.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
@@ -26,6 +27,7 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
           What to read first
         </button>
       )}
+      {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}
       {readingList !== null && <ReadingList list={readingList} />}
       {system !== null && <SystemItself system={system} />}
       {system !== null && systems.length > 0 && <h3>Built on it</h3>}
