@@ -19,6 +19,7 @@ const address =
   /(?:\b(?:url|available (?:at|from)|see|at|from)\b[:\s]*)?<?\bhttps?:\s?\/\/[^\s<>"]+>?(?:\s[\w.-]*\/[^\s<>"]*|\s[\w-]+\.(?:html?|pdf|php)\b)?/gi;
 const bareHost = /(?<=\S)\s\(?(?:[a-z0-9-]{2,30}\.){1,4}(?:com|org|net|edu|io|gov|dev|ch|de|uk)(?:\/\S*)?[).]*$/i;
 const accessed = /[[(]?\b(?:accessed|retrieved|last (?:accessed|visited)|online;? accessed)\b[^.\])]*[\])]?/gi;
+const linkLabel = /\s?\[(?:CrossRef|PubMed|Google Scholar|Internet|Online|PMC free article|cited [^\]]{4,25})\]/gi;
 const writtenDoi = /\b(?:doi\s*[:.]?\s*)?10\.\d{4,9}\/(?:\(sici\)[^\s"]+|[^\s"<>]+)/gi;
 const writtenArxiv = /\b(?:arxiv\s*(?:preprint)?\s*:?\s*)?arxiv\s*:\s*([\w.-]+(?:\/\d{7})?)(?:\s*\[[\w.-]+\])?/gi;
 
@@ -57,7 +58,7 @@ function withWholeNames(text: string): string {
   return (
     text
       .replace(/(?<![\p{L}\p{N}'’.-])\p{Lu}(?: \p{Lu}+){1,3} ?,(?= \p{Lu}\.)/gu, (name) => name.replaceAll(' ', ''))
-      .replace(/(\p{Lu}{2}) ,(?= \p{Lu}\.)/gu, '$1,')
+      .replace(/(\p{L}{2}) ,(?= \p{Lu}\.)/gu, '$1,')
       .replace(/(?<=\.\s?)(\p{Lu}) (?=\.[,\s])/gu, '$1')
       .replace(/\b(ET AL|et al) \./g, '$1.')
       .replace(/\band\. (?=\p{Lu}\.)/gu, 'and ')
@@ -83,7 +84,9 @@ function withoutIdentifiers(written: string): {
   const arxivLink = urls.filter((url) => /arxiv\.org/.test(url)).map((url) => parseArxivId(url));
   const arxiv =
     [...arxivText, ...arxivLink].find((found) => found !== null) ?? (doi === undefined ? null : parseArxivId(doi));
-  const text = withoutLabelledNumbers(written.replace(address, ' ').replace(accessed, ' ').replace(writtenDoi, ' '))
+  const text = withoutLabelledNumbers(
+    written.replace(address, ' ').replace(accessed, ' ').replace(linkLabel, '').replace(writtenDoi, ' '),
+  )
     .replace(/\s+/g, ' ')
     .replace(/(?:\s*[,;]?\s*\b(?:doi|url|https?)\b:?)+[\s.,]*$/i, '')
     .replace(bareHost, '')

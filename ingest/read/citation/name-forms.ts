@@ -17,10 +17,11 @@ export type NameReader = (text: string, at: number) => Name | null;
 const particles = 'van von der den de del della di da dos du la le el al bin ibn ben ter ten zu zur af ul'.split(' ');
 const spellings = particles.flatMap((word) => [word, word[0]!.toUpperCase() + word.slice(1), word.toUpperCase()]);
 const particle = `(?:(?:${spellings.join('|')})\\s+|d['’]\\s?|u\\.\\s)`;
-const capital = "(?:[dlLDO]['’]|Mc|Mac|Van|De|Le|Di|La|O)?\\p{Lu}[\\p{L}\\p{M}'’‘`~´¨]*";
+const capital = "(?:[dlLDO]['’]|Mc|Mac|Van|De|Le|Di|La|O|d[aei]|[ae]l-?|van)?\\p{Lu}[\\p{L}\\p{M}'’‘`~´¨]*";
 const surname = `(?:${particle}){0,3}${capital}(?:(?:[-‐–]\\s?|\\s[-‐–](?=\\S))${capital}|[-‐–]\\p{Ll}[\\p{L}\\p{M}]*){0,3}(?:\\s[iy]\\s${capital})?`;
-const oneInitial = '\\p{Lu}(?:[hu](?=\\.)|-\\p{L})?';
-const initials = `(?:${oneInitial}\\.(?:-\\p{Ll}\\.)?(?:\\s?[-‐–]\\s?)?\\s{0,2}){1,5}`;
+/** "Th." and "Yu." are initials, but "J. Wu." and "H. Yu." before a title are whole names. */
+const oneInitial = '(?:Yu(?=\\.(?!\\s\\p{L}{2,}(?::|\\s(?!and))))|[CKPSTZ]h(?=\\.)|\\p{Lu}(?:-\\p{L})?)';
+const initials = `(?:${oneInitial}\\.(?:-?\\p{Ll}\\.)?(?:\\s?[-‐–]\\s?)?\\s{0,2}){1,5}`;
 const suffix = '(?:,?\\s(?:Jr|Sr|JR|SR)\\b\\.?|,?\\s(?:II|III|IV)\\b)?';
 /** What may follow a name: the list goes on, or something else begins. */
 const behind = `(?=\\s*(?:[.,;:([“"…)\\]\\u2063]|$)|\\s+(?:and|AND|&|et|with|in|In|[-–—]|(?:19|20)\\d\\d\\b))`;
@@ -40,13 +41,13 @@ const wholeInverted = letterPattern(
 /** What follows the initial of "Donald E. Knuth.", and no title. */
 const restOfName = `\\s+(?:\\p{Lu}\\.\\s*)*${surname}(?:\\s${surname})?${suffix}\\s*(?:[.,;:(“"–—\\u2063-]|\\b(?:and|AND|et)\\b|&|$)`;
 const letters = (most: number) => `\\p{Lu}(?:-?\\p{Lu}){0,${most - 1}}`;
-const compactForm = (single: string) =>
+const compactForm = (single: string, surnames: number) =>
   letterPattern(
-    `(${surname}(?:\\s${surname})?)\\s(?:(${letters(4)})(?:\\s(Jr|Sr|[23](?:nd|rd)))?(?=[,;:]|\\s*\\(\\d{4}|\\s+and\\b)|(\\p{Lu}(?:-?\\p{Lu}){1,3}|${single})(?:\\s(Jr|Sr))?(?=\\.|$))`,
+    `(${surname}(?:\\s${surname}){0,${surnames - 1}})\\s(?:(${letters(5)})(?:,?\\s(Jr|Sr|II+|[234](?:nd|rd|th))\\.?)?(?=[,;:]|\\s*\\((?:\\d{4}|[Ee]d)|\\s+(?:and\\b|&|et al))|(\\p{Lu}(?:-?\\p{Lu}){1,3}|${single})(?:,?\\s(Jr|Sr|II+|[234](?:nd|rd|th)))?(?=\\.|$))`,
   );
-const compact = compactForm(`\\p{Lu}(?!\\.(?:-|${restOfName}))`);
+const compact = compactForm(`\\p{Lu}(?!\\.(?:-|${restOfName}))`, 2);
 /** Behind other compact names no given name is expected. */
-const nextCompact = compactForm('\\p{Lu}');
+const nextCompact = compactForm('\\p{Lu}', 3);
 const surnameAlone = letterPattern(`(${surname})(?=\\s*(?:[.,;:)(\\]]|$)|\\s+(?:and|AND|&|et|['’]?\\d))`);
 const hanName = /(\p{Script=Han}{2,4})(?=\s*(?:[.,;:、，；()（）]|$)|\s)/uy;
 
@@ -99,7 +100,7 @@ const compactName =
     const end = at + found[0]!.length;
     // "Spark SQL: Relational data processing", "System R: A relational approach".
     const isSystem = form === compact && text[end] === ':';
-    const isPhrase = family.split(' ').some(isWord) && (isSystem || !/[\s.]/.test(text[end + 1] ?? ' '));
+    const isPhrase = family.split(' ').some(isWord) && (isSystem || !/[\s.(]/.test(text[end + 1] ?? ' '));
     return named(given, family, found[3] ?? found[5] ?? '', at + found[0]!.length, isPhrase ? -1 : 2.5);
   };
 

@@ -50,16 +50,41 @@ export function readNames(text: string, at = 0, mayBeSurnames = false): NameList
     list(text, at, invertedName, [invertedName, initialsName], mix) ??
     list(text, at, initialsName, [initialsName, invertedName], mix) ??
     list(text, at, firstCompactName, [nextCompactName]);
-  if (found !== null && found.evidence > 0) return found;
+  if (found !== null && found.evidence > 0) return withStragglers(text, found);
   const full = [
     list(text, at, invertedWholeName, [wholeName, initialsName], 'not', mayBeSurnames),
-    list(text, at, invertedWholeName, [invertedWholeName, invertedName]),
+    invertedList(text, at),
     list(text, at, wholeName, [wholeName, initialsName], 'not', mayBeSurnames),
     list(text, at, hanReader, [hanReader]),
     surnamesAt(text, at, mayBeSurnames),
   ].filter((each) => each !== null);
   const likely = full.filter(({ evidence }) => evidence > 0);
   return [...(likely.length > 0 ? likely : full)].sort((a, b) => weight(b) - weight(a) || b.end - a.end)[0] ?? null;
+}
+
+/** Words and initials up to a year in brackets or "et al.". */
+const stragglers =
+  /[\s,;]*((?:(?:\p{Lu}[\p{L}'’-]*|\p{Ll}{1,3}|&)[\s.,;]{1,4}){1,80}?\p{Lu}{1,4})\.?,?\s(?=\((?:19|20)\d\d[a-z]?\)[.,:]?\s\p{L}|et al\b)/uy;
+
+/** One misprinted name does not turn the rest of the list into the title. The names that follow it count as "et al.". */
+function withStragglers(text: string, people: NameList): NameList {
+  const rest = matchAt(stragglers, text, people.end);
+  if (rest === null || /\p{Ll}{2}\.\s|^In\b/u.test(rest.found[1]!)) return people;
+  return { ...people, end: matchAt(others, text, rest.end)?.end ?? rest.end, hasMore: true };
+}
+
+/** "Salimans, Tim, Kingma, Diederik, and Welling, Max": behind one such name, the next need not be a known one. */
+function invertedList(text: string, at: number): NameList | null {
+  const strict = list(text, at, invertedWholeName, [invertedWholeName, invertedName]);
+  const lenient: NameReader = (_, from) => {
+    const name = invertedWholeName(text, from);
+    return name === null || name.evidence < -2 ? name : { ...name, evidence: Math.max(name.evidence, 1) };
+  };
+  const all = list(text, at, lenient, [lenient, invertedName]);
+  const isClosed = all !== null && /(?:;|\band)\s[^,]+,[^,]+$/.test(text.slice(at, all.end));
+  return isClosed && /[.:(]/.test(text.slice(all.end - 1, all.end + 2))
+    ? { ...all, evidence: all.evidence + 1 }
+    : strict;
 }
 
 /** Of two forms that fit, the one that finds more people. */

@@ -5,6 +5,7 @@
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { CitationReading } from '../entry/read-item.ts';
 import { cleanCitation } from './clean-text.ts';
+import { groupBeforeTitle, isOrganization, withGroup } from './group-author.ts';
 import { type NameList, readNames } from './names.ts';
 import { isAbbreviation, isVenue, printIn, yearIn, yearPattern } from './publication.ts';
 import { readTail, type Tail } from './tail.ts';
@@ -20,18 +21,12 @@ export interface ReadCitation {
 }
 
 const yearBehindNames = new RegExp(
-  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:,[^()]{0,20})?\\)|(${yearPattern})[a-z]?(?:,\\s+\\p{L}{3,9}\\b)?(?=[.:,]|\\s[-–—]\\s)|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
+  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:,[^()]{0,20})?\\)|(${yearPattern})[a-z]?(?:,\\s+\\p{L}{3,9}(?=[.:,]))?(?=[.:,]|\\s[-–—]\\s|\\s\\p{Lu})|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
   'u',
 );
 const quoted =
   /[“"„«]\s*([^“”"„«»]{4,400}?)\s*[”"»]|[「『]([^」』]{2,300})[」』]|``\s*(.{4,400}?)\s*''|(?<=^|[\s,.:])[‘](.{8,400}?)[,.]?[’](?=[\s,.]|$)/u;
 const bookTitle = /《([^》]{2,300})》/u;
-const corporate = new RegExp(
-  `^([^.“"]{2,80}?)\\.\\s+(?:\\(?(${yearPattern})[a-z]?\\)?|\\[?n\\.d\\.\\]?)\\s*\\.\\s+(?=\\S)`,
-);
-const shortFirst = /^([^.,:“"?!]{2,40})(?<!\bvs)\.\s+(?=\p{Lu})/u;
-const organization =
-  /\b(?:foundation|inc|corp(?:oration)?|project|team|blog|university|institute|consortium|company|group|association|committee|organi[sz]ation|ministry|agency)$/i;
 const surelyVenue = /^(?:Proc\b|Proceedings\b|J\.|Journal of|Trans\.|(?:ACM|IEEE) Trans|Phys\.|Appl\.|Nat\.|Chem\.)/;
 /** Places behind which authors, venue or year may follow a title. */
 const titleEnds = /[,.?!;]\s+|\s[-–—]\s|\s(?=[(（])|\s(?=by\s\p{Lu})/gu;
@@ -54,12 +49,17 @@ function readingsOf(text: string): CitationReading[] {
   const marked = markedTitle(text, names);
   if (marked !== null) return [marked];
   const known = names !== null && names.evidence > 0 && isFollowedByTitle(text, names) ? names : null;
-  const people = known === null ? null : withoutJournal(text, known);
+  const people = known === null ? null : withGroup(text, withoutJournal(text, known));
   const behind = namesBehindTitle(text);
   const first =
     people === null ? [] : [withoutTitle(text, people), withNamesFirst(text, people)].filter((each) => each !== null);
   const last = behind === null ? [] : [behind.reading];
-  const plain = venueBehindTitle(text) ?? titleFirst(text);
+  const grouped = titleFirst(text);
+  const [group] = grouped.authors;
+  const isGroupSure = group !== undefined && (isOrganization(group) || yearBehindNames.test(text.slice(group.length)));
+  if (isGroupSure && behind === null && (people === null || (people.end < group.length && people.evidence < 2)))
+    return [grouped, ...first, ...last];
+  const plain = venueBehindTitle(text) ?? grouped;
   const isBehind =
     behind !== null &&
     (people === null || (people.evidence < 0.9 && people.names.length < 2 && behind.evidence > people.evidence));
@@ -69,14 +69,18 @@ function readingsOf(text: string): CitationReading[] {
 /** A title in quotes, or in the marks of Chinese book titles. */
 function markedTitle(text: string, names: NameList | null): CitationReading | null {
   const found = bookTitle.exec(text) ?? quoted.exec(text);
-  if (found === null || !/\s|\p{Script=Han}/u.test(found[0].trim())) return null;
+  if (found === null) return null;
   const before = text.slice(0, found.index);
+  const followsNames = names !== null && /^(?:,| ?\(\d{4}\)[.,]) $/.test(before.slice(names.end));
+  if (!followsNames && !/\s|\p{Script=Han}/u.test(found[0].trim())) return null;
   const people = names !== null && names.evidence > 0 && names.end <= found.index ? names : null;
   const between = before.slice(people?.end ?? 0);
   const rest = text.slice(found.index + found[0].length);
   const isClosed = /[,.?!]\s*[”"»]$/u.test(found[0]) || /^[,.]/.test(rest);
+  if (people !== null && /\p{Ll}{3} \p{Ll}{3,}:? $/u.test(between)) return null;
   // Quotes inside a title stand behind other words of it, or go on in small letters: 'How the "Rules" Have Changed'.
-  if (letters(between) > (isClosed ? (people === null ? 25 : 60) : people === null ? 0 : 12)) return null;
+  if (letters(between) > (isClosed ? (people === null && !before.endsWith(', ') ? 25 : 60) : people === null ? 0 : 12))
+    return null;
   if (!isClosed && /^\s\p{Ll}/u.test(rest) && !/^\s(?:in|by)\s/i.test(rest)) return null;
   const tail = people === null ? readTail(rest) : null;
   const dated = new RegExp(`\\b${yearPattern}\\b`).exec(between);
@@ -143,6 +147,12 @@ function isOnePiece(text: string): boolean {
   if (/[?!]|[.,]\s+in\b/i.test(text) || text === '') return false;
   const parts = text.split(/[,:]\s+/);
   if (parts.length > 1 && isVenue(parts.at(-1)!) && !isVenue(parts[0]!)) return false;
+  // Names of journals are short, and capitalize their words.
+  if (
+    !surelyVenue.test(text) &&
+    (isTitleLike(text) || (parts.length > 1 && parts[0]!.split(' ').length > 2 && !isVenue(parts[0]!)))
+  )
+    return false;
   const pieces = text.split(/\.\s+(?=\S)/);
   if (pieces.length > 1 && pieces[0]!.split(' ').length > 3) return false;
   // "Proc. EuroSys'06, …", "J. Light. Technol.": behind such a beginning words of titles are cut short as well.
@@ -150,6 +160,14 @@ function isOnePiece(text: string): boolean {
   return pieces
     .slice(0, -1)
     .every((piece) => piece.split(' ').every((word) => isShort(word) || /^\p{Ll}{1,3}$/u.test(word)));
+}
+
+function isTitleLike(text: string): boolean {
+  if (/\b(?:transactions|conference|symposium) on\b/i.test(text) && !text.includes('. ')) return false;
+  return (
+    (text.match(/\s\p{Ll}{4}/gu)?.length ?? 0) >= (isVenue(text) ? 5 : 3) ||
+    (text.split(' ').length > 9 && !isVenue(text))
+  );
 }
 
 /** "Title. Leslie Lamport. TOCS, 1998", "Title (2015), G. Hinton et al.", "Title by Jim Gray": all of the rest must fit. */
@@ -205,7 +223,7 @@ export function venueBehindTitle(text: string): CitationReading | null {
 }
 
 function titleFirst(text: string): CitationReading {
-  const body = corporateAuthor(text);
+  const body = groupBeforeTitle(text);
   const reading = publishedTitle(text, body?.end ?? 0, body?.year ?? null);
   const isPrinted = reading.venue !== null || reading.print !== undefined;
   return {
@@ -215,25 +233,14 @@ function titleFirst(text: string): CitationReading {
   };
 }
 
-/** "Bank for International Settlements. 2005. Title.", "Apache. Apache Solr.": who stands before a title without being named so. */
-function corporateAuthor(
-  text: string,
-): { readonly authors: readonly string[]; readonly year: number | null; readonly end: number } | null {
-  const dated = corporate.exec(text);
-  if (dated !== null) return { authors: [dated[1]!], year: toYear(dated[2]), end: dated[0].length };
-  const short = shortFirst.exec(text);
-  if (short === null || (short[1]!.split(' ').length > 2 && !organization.test(short[1]!))) return null;
-  const rest = text.slice(short[0].length);
-  return /^\p{Lu}[^.]*\p{L}{3}/u.test(rest) && !/^(?:In|Proc|Technical|Version|Available|[A-Z]\w+ \d{4})\b/.test(rest)
-    ? { authors: [short[1]!], year: null, end: short[0].length }
-    : null;
-}
-
 /** A lone full name may be the title ("Amazon Web Services. http://…"): then nothing that reads like a title follows. */
 export function isFollowedByTitle(text: string, { end, evidence, hasMore, isSurnames }: NameList): boolean {
   const rest = text.slice(end);
   // "Guardians and Actions: Linguistic Support for …" is all title.
   if (isSurnames && !hasMore && /^\s?:/.test(rest)) return false;
+  // Behind the full stop of an initial, a title may begin with anything: "1H NMR …", "‘Immunising’ physicians …".
+  if (evidence >= 3 && text[end - 1] === '.' && /^\s+(?:[^\p{Ll}\s]|[α-ω]|\p{Ll}+[-:\d\p{Lu}]).*\p{L}{3}/u.test(rest))
+    return true;
   // A system's name may begin with a small letter: "bLSM: …", "f4: …".
   if (!/^\s*(?:[.,:;(–—-]|\d{4})|^\s+(?:\p{Lu}|\p{Ll}{1,3}[\p{Lu}\d][\p{L}\d]*[:\s])/u.test(rest)) return false;
   const words = rest.replace(/\b(?:19|20)\d\d\b/g, '').match(/\p{L}{2,}/gu) ?? [];

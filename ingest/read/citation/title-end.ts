@@ -16,9 +16,22 @@ const sentenceEnd = /[.?!。](?=\s+[\p{Lu}\p{Lo}\p{N}“"'(<[]|\s*$)|\.(?=\p{Lu}
 // What can only begin a venue.
 const venueStart = new RegExp(
   [
-    String.raw`(?:[.,;?!]\s+In:?\s+(?=(?:the\s+)?(?:\p{Lu}|\d))|\s+In:?\s+(?=(?:the\s+)?(?:Proc|\d|[A-Z]{3,})))`,
+    String.raw`(?:[.,;?!]\s+In:?\s+(?=(?:the\s+)?(?:\p{Lu}|\d))|\s+In:?\s+(?=(?:the\s+)?(?:Proc|\d|[A-Z]{3,}(?![A-Z]*[a-z]))))`,
+    String.raw`[.,;]\s+in(?::\s*|\s+(?=\p{Lu}\S*\s(?:\p{Ll}{2,3}\s)?\p{Lu}))`,
+    // "… (Oxford University Press, Oxford, 2001)", "…; Springer: Berlin", "…, 2nd ed.", "…, Computer Science Press".
+    String.raw`\s+\((?=[^()]{3,150},\s(?:1[6-9]|20)\d\d\)(?:[.,;]|$|\s(?:pp?|Chap)\.))`,
+    String.raw`\s+(?=\((?:\p{Lu}\p{Ll}{2,8}\.?\s)?(?:19|20)\d\d\),)`,
+    // "…, World Health Organization, Geneva, Switzerland, 2016": publisher, town and country.
+    String.raw`,\s+(?=\p{Lu}[^,.:]{2,60},\s(?:\p{Lu}\p{Ll}+\s?){1,3},\s(?:[A-Z]{2},\s(?=USA))?(?:\p{Lu}\p{L}+\s?){1,2},\s(?:19|20)\d\d\b)`,
+    String.raw`;\s+(?=\p{Lu}[^;:]{2,70}:\s\p{Lu}[^;:]{2,60}\d{4}|\p{Lu}[\p{L}-]+,\s\p{Lu}\.)`,
+    String.raw`(?:[,;]\s+|\s\()(?=\d+(?:st|nd|rd|th)\s[Ee]d|edited\sby)`,
+    String.raw`,\s+(?=(?:\p{Lu}[\p{L}-]*\s){1,4}(?:Press|Publish(?:ers|ing)|Verlag|Workshop|Symposium|Conference)\b)`,
+    // "…, Economic Policy 38, 827 (2024)", "…, Energy 247 (2021) 114770": a journal in full before its volume.
+    String.raw`,\s+(?=\p{Lu}[\p{L}&’'-]*(?:\s(?:\p{Lu}[\p{L}&’'-]*|\p{Ll}{2,3}|&)){0,8},?\s(?:[Vv]ol\.\s?)?\d{1,3}(?:\s?\(\d|[,:]\s?(?:[Nn]o\.|pp\.|[A-Z]?\d)))`,
+    // "… . eLife 4", "… . bioRxiv".
+    String.raw`[.?]\s+(?=\p{Ll}{1,3}\p{Lu}\p{Ll}+[.,]?(?:\s[\d(]|$)|npj\s)`,
     String.raw`[.,;]\s+in:?\s+(?=[“"]?(?:the\s+)?(?:Proc|\d|ACM|IEEE|USENIX|\p{Lu}{3,}|\p{Lu}\p{Ll}+\s(?:ACM|Conf|Int|Symp|Work)))`,
-    String.raw`[.,;]\s+(?=(?:Proc\b|Procs\b|Proceedings\b|Conf\.|Conference\s(?:Record|on)|Tech(?:nical|\.)?\s?Rep|Research\sReport|Ph\.?\s?D\.?\s[Tt]hes|PhD\s|Master'?s\s|Doctoral\s|Technical\s(?:Memo|Note)|Internet\sDraft|RFC\s?\d|Lecture\sNotes|LNCS\b|Commun(?:ications|\.)|Comm\.|J\.\s|Journal\sof\s|Trans(?:actions|\.)\s|(?:ACM|IEEE|SIAM|USENIX|AFIPS)[\s/]|SIGMOD\b|SIGOPS\b|SOSP\b|OSDI\b|NSDI\b|VLDB\b|PVLDB\b|CoRR\b|arXiv\b|Springer\b|Morgan\sKaufmann?|Addison|Prentice|McGraw|MIT\sPress|Cambridge\sUniv|Oxford\sUniv|O['’]Reilly|John\sWiley|Wiley\b|North[- ]Holland|Academic\sPress|volume\s\d|vol\.\s?\d|pages?\s\d|pp\.|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Sept|Oct|Nov|Dec)[a-z]*\.?,?\s\d{4}|(?:19|20)\d\d\b(?![-–]\d)|[Tt]o\sappear|[Uu]npublished|[Ss]ubmitted))`,
+    String.raw`[.,;]\s+(?=(?:Proc\b|Procs\b|Proceedings\b|Conf\.|Conference\s(?:Record|on)|Tech(?:nical|\.)?\s?Rep|Research\sReport|Ph\.?\s?D\.?\s[Tt]hes|PhD\s|Master'?s\s|Doctoral\s|Technical\s(?:Memo|Note)|Internet\sDraft|RFC\s?\d|Lecture\sNotes|LNCS\b|Commun(?:ications|\.)|Comm\.|Phys\.|[Pp]reprint\b|Tech\.\sreport|J\.\s|Journal\sof\s|Trans(?:actions|\.)\s|(?:ACM|IEEE|SIAM|USENIX|AFIPS)[\s/]|SIGMOD\b|SIGOPS\b|SOSP\b|OSDI\b|NSDI\b|VLDB\b|PVLDB\b|CoRR\b|arXiv\b|Springer\b|Morgan\sKaufmann?|Addison|Prentice|McGraw|MIT\sPress|Cambridge\sUniv|Oxford\sUniv|O['’]Reilly|John\sWiley|Wiley\b|North[- ]Holland|Academic\sPress|volume\s\d|vol\.\s?\d|pages?\s\d|pp\.|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Sept|Oct|Nov|Dec)[a-z]*\.?,?\s\d{4}|(?:19|20)\d\d\b(?![-–]\d|\.\s\p{Lu}[^\d]{3,60}\d+\s?[;:(,]\s?\d|\s\p{Ll}{2}|:\s\p{L})|[Tt]o\sappear|[Uu]npublished|[Ss]ubmitted))`,
     // "…, OSDI 2006", "…, EuroSys '14".
     String.raw`[.,;]\s+(?=(?:USENIX\s)?\p{Lu}[\p{L}&]*\p{Lu}[\p{L}&]*(?:\s\p{Lu}\p{L}+)?,?\s?(?:['’]\s?\d\d\b|(?:19|20)\d\d\b))`,
     // "…, Phys. Rev. Lett. 11": abbreviations before a volume.
@@ -35,12 +48,11 @@ const fewestLetters = 3;
 /** @param text what stands behind the authors */
 export function titleAndVenue(text: string): TitleAndVenue {
   const first = firstSentenceEnd(text);
-  // "Gender disparities in science? Dropout, productivity and success. Scientometrics": a question with a subtitle.
-  const subtitle = /[?!]/.test(text[first.at] ?? '') ? firstSentenceEnd(text, first.at + 2) : first;
+  // "Gender disparities in science? Dropout, productivity and success. Scientometrics": a title of two sentences.
+  const subtitle = firstSentenceEnd(text, first.at + 6);
   const isSubtitle =
     subtitle.at < text.length &&
-    /^[^.]*\p{Ll}{3,}\s\p{Ll}+.*\s\p{L}+$/u.test(text.slice(first.at + 2, subtitle.at)) &&
-    !isVenue(text.slice(first.at + 2, subtitle.at));
+    continuesTitle(text.slice(first.at + 2, subtitle.at), text.slice(subtitle.at + 1), text[first.at] !== '.');
   const sentence = isSubtitle ? subtitle : first;
   const venue = firstVenueStart(text);
   const byVenue = venue !== null && venue.at < sentence.at;
@@ -49,6 +61,20 @@ export function titleAndVenue(text: string): TitleAndVenue {
   const title = bareTitle(text.slice(0, keepsMark ? end + 1 : end));
   const next = byVenue ? venue.end : Math.min(text.length, end + 1);
   return { title, venue: venueIn(text.slice(next)), end: next };
+}
+
+/** Whether a second sentence is part of the title: it reads like one, and the venue still follows. */
+function continuesTitle(sentence: string, rest: string, isAfterQuestion: boolean): boolean {
+  if (/^(?:In\b|Paper|Presented|Tech|Available|Version)|\d{4}|\d\s?[:(]\s?\d|thesis|dissertation/.test(sentence))
+    return false;
+  const isProse = /^(?:An?|Part|[IVX]+\.)\s|\s\p{Ll}{4,}\s(?:.*\s)?\p{Ll}{3,}/u.test(sentence);
+  const isPhrase = /\p{Ll}{3,}\s\p{Ll}+.*\s\p{L}+$/u.test(sentence) && !isVenue(sentence);
+  if (isAfterQuestion) return /^\s*\p{L}/u.test(rest) ? isProse || isPhrase : isProse && isPhrase;
+  return (
+    isProse &&
+    /^\s(?!Vol|No\b)\p{Lu}[^\d:]{2,70}\d+\s?[;:(,]\s?\d/u.test(rest) &&
+    !/journal|proc|conference/i.test(sentence)
+  );
 }
 
 /** Without quotes and punctuation around it. */
@@ -82,7 +108,7 @@ function firstVenueStart(text: string): { readonly at: number; readonly end: num
 
 /** The venue at the beginning of what stands behind a title; null when there is none. */
 export function venueIn(text: string): string | null {
-  const start = text.replace(/^[\s.,;:]*(?:In:?\s+)?/i, '');
+  const start = text.replace(/^[\s.,;:]*(?:\(\d{4}\)\.\s)?(?:In:?\s+)?/i, '');
   const end = venueEnd.exec(start)?.index ?? start.length;
   const venue = start.slice(0, abbreviated(start, end)).replace(/[\s.,;:]+$/, '');
   return letters(venue) < 2 ? null : venue;
