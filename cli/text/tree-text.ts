@@ -5,8 +5,6 @@
 import { labelsOf, type Paper, type StemmaAnswer, shorten } from '../../graph/index.ts';
 import { type PlacedPaper, type StemmaRows, stemmaRows, textSpacing } from '../../graph/layout/stemma-rows.ts';
 
-const longestLabel = 32;
-
 export function drawTree(answer: StemmaAnswer, columns: number): string {
   const rows = placeRows(answer);
   return rows !== null && rows.width <= columns ? drawRows(answer, rows) : drawOutline(answer);
@@ -16,7 +14,7 @@ function placeRows({ query, roots, papers }: StemmaAnswer): StemmaRows | null {
   const [root] = roots;
   // Rows have one root; a topic of several papers is drawn as an outline for each.
   if (roots.length !== 1 || root === undefined) return null;
-  const shown = [{ paper: root.paper, parent: null as string | null }, ...papers];
+  const shown = [{ ...root, parent: null as string | null }, ...papers];
   const tree = {
     direction: query.direction,
     papers: shown.map(({ paper, parent }) => ({ id: paper.id, parent, year: paper.year })),
@@ -25,12 +23,15 @@ function placeRows({ query, roots, papers }: StemmaAnswer): StemmaRows | null {
   return stemmaRows(tree, widths, textSpacing);
 }
 
-/** As on the page, with the mark before: a retracted paper is crossed out. */
-function labelsIn(shown: readonly { readonly paper: Paper }[]): ReadonlyMap<string, string> {
+/** As on the page, with the mark before: a cross if it is retracted, a star if it is listed. */
+function labelsIn(shown: readonly { readonly paper: Paper; readonly listed: boolean }[]): ReadonlyMap<string, string> {
   const labels = labelsOf(shown.map(({ paper }) => paper));
-  const retracted = new Set(shown.flatMap(({ paper }) => (paper.retracted === true ? [paper.id] : [])));
-  const markOf = (id: string) => (retracted.has(id) ? '✕' : '●');
-  return new Map([...labels].map(([id, label]) => [id, `${markOf(id)} ${shorten(label, longestLabel)}`]));
+  return new Map(
+    shown.map(({ paper: { id, retracted }, listed }) => [
+      id,
+      `${retracted ? '✕' : listed ? '★' : '●'} ${labels.get(id)}`,
+    ]),
+  );
 }
 
 function drawRows({ query, roots, papers }: StemmaAnswer, rows: StemmaRows): string {
@@ -104,14 +105,16 @@ export function drawOutline({ roots, papers }: StemmaAnswer): string {
   const lines: string[] = [];
   const walk = (id: string | null, indent: string) => {
     const group = children.get(id) ?? [];
-    group.forEach(({ paper, hidden }, at) => {
+    group.forEach(({ paper, hidden, listed }, at) => {
       const isLast = at === group.length - 1;
-      lines.push(`${indent}${isLast ? '└─ ' : '├─ '}${outlineLabel(paper)}${hidden > 0 ? `  (${hidden} more)` : ''}`);
+      lines.push(
+        `${indent}${isLast ? '└─ ' : '├─ '}${outlineLabel(paper, listed)}${hidden > 0 ? `  (${hidden} more)` : ''}`,
+      );
       walk(paper.id, `${indent}${isLast ? '   ' : '│  '}`);
     });
   };
-  for (const { paper, hidden } of roots) {
-    lines.push(`${outlineLabel(paper)}${hidden > 0 ? `  (${hidden} more)` : ''}`);
+  for (const { paper, hidden, listed } of roots) {
+    lines.push(`${outlineLabel(paper, listed)}${hidden > 0 ? `  (${hidden} more)` : ''}`);
     walk(paper.id, '');
   }
   if (children.has(null)) {
@@ -121,10 +124,10 @@ export function drawOutline({ roots, papers }: StemmaAnswer): string {
   return lines.join('\n');
 }
 
-function outlineLabel({ title, shortName, year, retracted }: Paper): string {
+function outlineLabel({ title, shortName, year, retracted }: Paper, isListed: boolean): string {
   // "Zab: High-performance broadcast" says its name itself.
   const name = shortName === undefined || title.startsWith(shortName) ? '' : `${shortName}: `;
-  return `${year ?? '    '}  ${name}${shorten(title, 72)}${retracted === true ? '  (retracted)' : ''}`;
+  return `${year ?? '    '}  ${name}${shorten(title, 72)}${isListed ? ' ★' : ''}${retracted === true ? '  (retracted)' : ''}`;
 }
 
 function byYear(a: StemmaAnswer['papers'][number], b: StemmaAnswer['papers'][number]): number {

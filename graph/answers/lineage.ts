@@ -45,12 +45,13 @@ export const lineage = z
 export type Lineage = Answer<typeof lineage>;
 export type LineageQuery = Lineage['query'];
 
+const listed = z.boolean().describe('Whether a reading list names it');
 const hidden = z.int().describe('Papers below it that the limit cut off');
 
 export const stemma = z
   .strictObject({
     query,
-    roots: z.array(z.strictObject({ paper, hidden })),
+    roots: z.array(z.strictObject({ paper, hidden, listed })),
     papers: z
       .array(
         z.strictObject({
@@ -66,6 +67,7 @@ export const stemma = z
             .nullable()
             .describe('What the newer of the two takes from the older, or else what speaks for it'),
           hidden,
+          listed,
         }),
       )
       .describe('By depth, then year (none last), then id'),
@@ -93,9 +95,7 @@ export const field = z
       limit: z.int(),
       ids: z.array(z.string()).exactOptional().describe('These papers instead of the whole collection'),
     }),
-    papers: z
-      .array(z.strictObject({ paper, listed: z.boolean().describe('Whether a reading list names it') }))
-      .describe('By year (none last), then id'),
+    papers: z.array(z.strictObject({ paper, listed })).describe('By year (none last), then id'),
     citations: z
       .array(
         z.strictObject({

@@ -19,6 +19,10 @@ const paperFields = {
   id: z.string().describe('`scheme:value`; changes when a better identifier becomes known, former ids keep working'),
   title: z.string(),
   shortName: z.string().exactOptional().describe('The name under which people ask for it, such as "Raft"'),
+  label: z
+    .string()
+    .exactOptional()
+    .describe('A name for this paper alone, where others of the graph share its usual one: "Lee 2011b"'),
   year: z.int().nullable(),
   authors: z.array(z.strictObject({ name: z.string() })),
   venue: z.string().nullable(),

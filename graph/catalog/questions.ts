@@ -68,6 +68,7 @@ const definitions = {
       ...walk,
       limit: limit(stemmaDefaults.limit),
       open: paperIds.default([]).describe('Papers whose branches are shown whole, beyond the limit'),
+      passing: z.boolean().default(false).describe('Also show papers that cite, or are cited, only in passing'),
     },
     conflict: yearsInOrder,
     answer: stemma,

@@ -79,7 +79,7 @@ export interface Engine {
   /** The family tree of an answer. */
   stemma(
     query: Pick<StemmaQuery, 'ids' | 'direction' | 'from' | 'to'> &
-      Partial<Pick<StemmaQuery, 'depth' | 'limit' | 'open'>>,
+      Partial<Pick<StemmaQuery, 'depth' | 'limit' | 'open' | 'passing'>>,
     signal?: AbortSignal,
   ): Promise<StemmaAnswer>;
   /** The whole collection on one picture: reading lists first, then the most cited. */

@@ -91,11 +91,11 @@ export function openEngine({
       const whole = checkedLineageQuery({ ...lineageDefaults, ...query });
       return holder.consistently(walkNeed(store, whole), (loaded) => lineageOf(store, loaded, whole), signal);
     },
-    stemma: async ({ open = [], ...query }, signal) => {
+    stemma: async ({ open = [], passing = false, ...query }, signal) => {
       const whole = checkedLineageQuery({ ...stemmaDefaults, ...query });
       return holder.consistently(
         walkNeed(store, whole),
-        (loaded) => stemmaOf(store, loaded, { ...whole, open }),
+        (loaded) => stemmaOf(store, loaded, { ...whole, open, passing }),
         signal,
       );
     },

@@ -5,7 +5,10 @@
  */
 import type { StoredPaper } from './paper.ts';
 
-type Labeled = Pick<StoredPaper, 'id' | 'title' | 'year' | 'authors'> & { readonly shortName?: string };
+type Labeled = Pick<StoredPaper, 'id' | 'title' | 'year' | 'authors'> & {
+  readonly shortName?: string;
+  readonly label?: string;
+};
 
 const longest = 26;
 
@@ -19,12 +22,19 @@ export function labelsOf(papers: readonly Labeled[]): ReadonlyMap<string, string
 }
 
 export function labelOf(paper: Labeled): string {
+  if (paper.label !== undefined) return paper.label;
   if (paper.shortName !== undefined && paper.shortName !== '') return paper.shortName;
   const title = paper.title.trim();
   const name = nameInTitle(title);
   if (name !== null) return name;
   if (title.length <= longest) return title === '' ? 'Untitled' : title;
   return surnameAndYear(paper) ?? firstWords(title);
+}
+
+/** Returns the label of a stored paper and its byline, "Lamport 1978". Without authors, the label stands for both. */
+export function plainNamesOf(paper: StoredPaper): [label: string, byline: string] {
+  const label = paper.shortNames[0] || labelOf(paper);
+  return [label, surnameAndYear(paper) ?? label];
 }
 
 /** "BERT" of "BERT: Pre-training of …"; null when the title begins with no short name. */
@@ -60,8 +70,8 @@ function isSuffix(word: string): boolean {
 
 function surnameAndYear({ authors, year }: Labeled): string | null {
   const name = authors[0] === undefined ? '' : surname(authors[0].name);
-  if (name === '') return null;
-  return year === null ? name : `${name} ${year}`;
+  // A surname alone would mean the author.
+  return name === '' || year === null ? null : `${name} ${year}`;
 }
 
 /** As many whole words as fit, with an ellipsis. */

@@ -54,6 +54,8 @@ export function* changedFacts(known: KnownPapers, fresh: KnownPapers, renumberin
     isReadable: fresh.isReadable.map(keptFrom(known.isReadable)),
     worldwide: fresh.worldwide.map(keptFrom(known.worldwide)),
     pages: fresh.pages.map(keptFrom(known.pages)),
+    labels: fresh.labels.map(keptFrom(known.labels)),
+    bylines: fresh.bylines.map(keptFrom(known.bylines)),
     strength: strength.arrays,
     names,
   };

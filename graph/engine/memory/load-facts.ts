@@ -9,8 +9,9 @@ import type { Citation } from '../../model/citation.ts';
 import { fold } from '../../model/folding.ts';
 import { pageCount } from '../../model/page-count.ts';
 import type { Author, PaperType, StoredPaper } from '../../model/paper.ts';
-import { surname } from '../../model/paper-label.ts';
+import { plainNamesOf, surname } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
+import { nameHash } from './name-hash.ts';
 import { type PaperNames, PaperNamesCollector } from './paper-names.ts';
 
 const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset']);
@@ -31,6 +32,8 @@ export interface KnownPapers {
   readonly isReadable: Uint8Array;
   readonly worldwide: Uint32Array;
   readonly pages: Uint16Array;
+  readonly labels: Uint32Array;
+  readonly bylines: Uint32Array;
   readonly strength: StrengthArrays;
   readonly names: PaperNames;
 }
@@ -74,6 +77,8 @@ export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
     isReadable: known.isReadable,
     worldwide: known.worldwide,
     pages: known.pages,
+    labels: known.labels,
+    bylines: known.bylines,
   };
 }
 
@@ -93,6 +98,8 @@ class FactsCollector {
   readonly #isReadable: Uint8Array;
   readonly #worldwide: Uint32Array;
   readonly #pages: Uint16Array;
+  readonly #labels: Uint32Array;
+  readonly #bylines: Uint32Array;
   readonly #strength: CitationStrength;
 
   constructor(graph: CitationGraph) {
@@ -102,6 +109,8 @@ class FactsCollector {
     this.#isReadable = new Uint8Array(graph.paperCount);
     this.#worldwide = new Uint32Array(graph.paperCount);
     this.#pages = new Uint16Array(graph.paperCount);
+    this.#labels = new Uint32Array(graph.paperCount);
+    this.#bylines = new Uint32Array(graph.paperCount);
     this.#strength = new CitationStrength(graph);
   }
 
@@ -121,6 +130,9 @@ class FactsCollector {
       this.#isReadable[number] = isRead(paper) ? 1 : 0;
       this.#worldwide[number] = paper.reportedCitationCount ?? 0;
       this.#pages[number] = pageCount(paper.print?.pages) ?? usualPages[paper.type] ?? 0;
+      const [label, byline] = plainNamesOf(paper);
+      this.#labels[number] = nameHash(fold(label));
+      this.#bylines[number] = byline === label ? this.#labels[number] : nameHash(fold(byline));
       this.#names.add(number, paper);
     }
   }
@@ -146,6 +158,8 @@ class FactsCollector {
       isReadable: this.#isReadable,
       worldwide: this.#worldwide,
       pages: this.#pages,
+      labels: this.#labels,
+      bylines: this.#bylines,
       strength: this.#strength.arrays,
       names: this.#names.finish(this.#titles.length),
     };
@@ -180,13 +194,9 @@ class AuthorNumbers {
   }
 }
 
-/** The same number for the same person in every graph: a hash (FNV-1a), so that no list of all people is needed. */
+/** The same number for the same person in every graph. */
 function authorNumber(name: string): number | readonly [] {
   const last = fold(surname(name));
   const initial = fold(name)[0];
-  if (last === '' || initial === undefined) return [];
-  const key = `${last} ${initial}`;
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
-  return hash >>> 1;
+  return last === '' || initial === undefined ? [] : nameHash(`${last} ${initial}`);
 }

@@ -3,6 +3,7 @@ import type { Subject } from '../../answers/study.ts';
 import { distinctWords } from '../../lineage/facts/title-words.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
+import { plainNamesOf } from '../../model/paper-label.ts';
 import type { Meaning, Names } from '../../questions/names.ts';
 import { typingErrors } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
@@ -24,6 +25,8 @@ const suggested = 4;
 const leastTitles = 3;
 /** A phrase is common if this many of the searched titles have it. */
 const manyTitles = 20;
+/** A label that ends with a year or an ellipsis cannot be a topic. */
+const datedOrCut = /(?:\d{4}|\bn\.d\.?-?)[a-z]{0,4}\)?$|…|\.{3}/i;
 
 export class GraphNames implements Names {
   readonly #store: GraphStore;
@@ -54,6 +57,8 @@ export class GraphNames implements Names {
     if (exact.length > 0) return exact;
     const words = searchWords(text);
     if (words.length === 0 || words.length > mostWords) return [];
+    const labelled = datedOrCut.test(text) ? await this.#byLabel(text) : [];
+    if (labelled.length > 0) return labelled;
     const papers = await this.#papersWith(words);
     const fitting = papersMeant(text, papers);
     const authors = await this.#byAuthor(words, papers);
@@ -143,6 +148,14 @@ export class GraphNames implements Names {
     const papers = await this.#store.papers(key === null ? [text] : [text, key]);
     const [paper] = papers.values();
     return paper === undefined ? [] : [await this.#paperMeaning(paper, nameWeights.identifier)];
+  }
+
+  async #byLabel(text: string): Promise<Meaning[]> {
+    const found = await this.#index.labelled(text);
+    if (found === undefined) return [];
+    const paper = (await this.#store.papers([found.id])).get(found.id);
+    if (paper === undefined || !plainNamesOf(paper).map(fold).includes(found.name)) return [];
+    return [await this.#paperMeaning(paper, nameWeights.title)];
   }
 
   /** Papers that may have the title. */

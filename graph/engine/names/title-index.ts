@@ -4,7 +4,9 @@ import { papersWithPhrase } from '../../lineage/facts/word-forms.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
+import { labelIndex } from '../papers/with-labels.ts';
 import { wordsAsTopic } from './topic-papers.ts';
+import { findLabel } from './unique-labels.ts';
 
 export interface TitleIndex {
   /** Papers that some words lead to, the most typical first. */
@@ -13,6 +15,8 @@ export interface TitleIndex {
   readonly papersTitled: (text: string, most: number) => Promise<readonly string[]>;
   /** Counts the titles that have the phrase in any form of its words. */
   readonly countPhrase: (text: string) => Promise<number>;
+  /** See `findLabel`. */
+  readonly labelled: (text: string) => Promise<{ id: string; name: string } | undefined>;
   /** Whether some title has the word. */
   readonly hasWord: (word: string) => Promise<boolean>;
 }
@@ -21,6 +25,7 @@ export const noIndex: TitleIndex = {
   papersOfWords: async () => [],
   papersTitled: async () => [],
   countPhrase: async () => 0,
+  labelled: async () => undefined,
   hasWord: async () => false,
 };
 
@@ -45,6 +50,11 @@ export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
         return papers.length > most ? [] : Array.from(papers, (paper) => graph.ids.at(paper));
       }),
     countPhrase: (text) => onWhole(async ({ facts }) => papersWithPhrase((await facts([])).contents, text).length),
+    labelled: (text) =>
+      onWhole(async (loaded) => {
+        const found = findLabel(await labelIndex(loaded), text);
+        return found && { id: loaded.graph.ids.at(found.paper), name: found.name };
+      }),
     hasWord: (word) => onWhole(async ({ facts }) => knownWords((await facts([])).titles, word).length > 0),
   };
 }

@@ -4,6 +4,7 @@ import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, StaleGraphError } from '../memory/loaded-graph.ts';
 import { byYearThenId } from './paper-order.ts';
 import { toPaper } from './to-paper.ts';
+import { withLabels } from './with-labels.ts';
 
 export class NumberedPapers {
   readonly #loaded: LoadedGraph;
@@ -18,12 +19,12 @@ export class NumberedPapers {
   static async fetch(store: GraphStore, loaded: LoadedGraph, numbers: Iterable<number>): Promise<NumberedPapers> {
     const ids = [...new Set(numbers)].map((number) => loaded.graph.ids.at(number));
     const stored = await store.papers(ids);
-    const papers = ids.map((id): [string, Paper] => {
+    const papers = ids.map((id) => {
       const paper = stored.get(id);
       if (paper === undefined || paper.id !== id) throw new StaleGraphError(id);
-      return [id, toPaper(paper, paper.counts)];
+      return toPaper(paper, paper.counts);
     });
-    return new NumberedPapers(loaded, new Map(papers));
+    return new NumberedPapers(loaded, new Map((await withLabels(loaded, papers)).map((paper) => [paper.id, paper])));
   }
 
   paper(number: number): Paper {

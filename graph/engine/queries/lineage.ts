@@ -13,6 +13,7 @@ import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
 import { findPapers } from '../names/find-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
 import { toPaper } from '../papers/to-paper.ts';
+import { withLabels } from '../papers/with-labels.ts';
 
 export const limitRule = 'nearer first, then more cited in this graph, then by id';
 
@@ -37,12 +38,15 @@ export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: A
     const place = parent === undefined ? {} : { parent: graph.ids.at(parent) };
     return [{ paper: toPaper(found, found.counts), depth, via: graph.ids.at(walk.via(paper)), ...place }];
   });
-  const everyone = [...roots.map((root) => toPaper(root, root.counts)), ...papers.map(({ paper }) => paper)];
+  const everyone = await withLabels(loaded, [
+    ...roots.map((root) => toPaper(root, root.counts)),
+    ...papers.map(({ paper }) => paper),
+  ]);
   const isCut = shown.papers.length < shown.total;
   return {
     query: { ...query, ids: roots.map(({ id }) => id) },
     roots: everyone.slice(0, roots.length),
-    papers,
+    papers: papers.map((each, at) => ({ ...each, paper: everyone[roots.length + at]! })),
     citations: await store.citationsAmong(everyone.map(({ id }) => id)),
     truncated: isCut ? { shown: papers.length, total: shown.total, rule: limitRule } : null,
     completeness: completenessOf(everyone),
@@ -53,7 +57,7 @@ export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: A
 }
 
 /** The walk of a question, and at most `limit` of its papers. */
-export function walkAndChoose(
+function walkAndChoose(
   { graph }: LoadedGraph,
   roots: readonly number[],
   query: AskedLineage,
@@ -66,7 +70,7 @@ export function walkAndChoose(
 }
 
 /** The years of a question as `shownPapers` takes them. */
-function yearOptions({ from, to }: LineageQuery): { fromYear?: number; toYear?: number } {
+export function yearOptions({ from, to }: LineageQuery): { fromYear?: number; toYear?: number } {
   return { ...(from === undefined ? {} : { fromYear: from }), ...(to === undefined ? {} : { toYear: to }) };
 }
 

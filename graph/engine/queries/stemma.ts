@@ -12,36 +12,44 @@ import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
 import { findPapers } from '../names/find-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
+import { listedPapers } from '../papers/listed-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { measuredReason, statedReason } from '../papers/why-descent.ts';
-import { limitRule, walkAndChoose } from './lineage.ts';
 import { nearness } from './released/fields.ts';
+import { landmarksAmong, treeCandidates } from './tree-candidates.ts';
 
 export interface StemmaQuery extends LineageQuery {
   /** Papers of the answer whose branches are shown whole, beyond the limit; ids that are not in it change nothing. */
   readonly open: readonly string[];
+  /** Also show papers that cite, or are cited, only in passing. */
+  readonly passing?: boolean;
 }
 
-/** A tree is chosen from at least so many of the nearest papers, and from more only where more are to be shown. */
-const consideredPapers = 400;
 const cutRule =
-  'those that most surely come from the root and are most cited by the answer itself, each with the papers between';
+  'listed and well-known papers, then those that most surely come from the root and are most cited, each with the papers between';
 
 /** @throws StemmaError `not-found` for a root */
 export async function stemmaOf(
   store: GraphStore,
   loaded: LoadedGraph,
-  { open, ...query }: StemmaQuery,
+  { open, passing = false, ...query }: StemmaQuery,
 ): Promise<StemmaAnswer> {
   const { graph } = loaded;
   const opened = await numbersOf(store, loaded, open);
   const rootPapers = await findPapers(store, query.ids);
   const roots = rootPapers.map(({ id }) => numberOf(loaded, id));
-  const { shown: considered } = walkAndChoose(loaded, roots, query, Math.max(consideredPapers, query.limit));
+  const listed = await listedPapers(store, loaded);
+  const considered = await treeCandidates(loaded, roots, query, listed);
   const numbers = considered.papers.map(({ paper }) => paper);
   const facts = await loaded.facts([...roots, ...numbers]);
-  const whole = familyTree(graph, facts, roots, numbers, query.direction);
-  const { papers: tree, hidden } = cutTree(graph, whole, query.limit, opened);
+  const landmarks = landmarksAmong(graph, facts, considered.papers, query.limit);
+  const kept = passing ? 'all' : new Set([...landmarks, ...numbers.filter((paper) => listed.has(paper))]);
+  const whole = familyTree(graph, facts, roots, numbers, query.direction, kept);
+  const { papers: tree, hidden } = cutTree(graph, whole, query.limit, opened, {
+    listed,
+    landmarks,
+    worldwide: facts.worldwide,
+  });
   const papers = await NumberedPapers.fetch(store, loaded, [...roots, ...tree.map(({ paper }) => paper)]);
   const walked = new Map(considered.papers.map((shown) => [shown.paper, shown]));
   const all = papers.all();
@@ -50,7 +58,11 @@ export async function stemmaOf(
   const truncated = truncation(tree.length, whole.length, considered);
   return {
     query: { ...query, ids: rootPapers.map(({ id }) => id) },
-    roots: roots.map((root) => ({ paper: papers.paper(root), hidden: hidden.get(root) ?? 0 })),
+    roots: roots.map((root) => ({
+      paper: papers.paper(root),
+      hidden: hidden.get(root) ?? 0,
+      listed: listed.has(root),
+    })),
     papers: tree.map((each) => ({
       paper: papers.paper(each.paper),
       depth: walked.get(each.paper)!.depth,
@@ -58,6 +70,7 @@ export async function stemmaOf(
       nearness: each.parent === null ? null : nearness(graph, each.paper, each.parent, roots.includes(each.parent)),
       why: reasons.of(each),
       hidden: hidden.get(each.paper) ?? 0,
+      listed: listed.has(each.paper),
     })),
     citations,
     truncated,
@@ -112,7 +125,7 @@ function truncation(
   belonging: number,
   { papers, total: walked }: { readonly papers: readonly ShownPaper[]; readonly total: number },
 ): StemmaAnswer['truncated'] {
-  if (shown === belonging) return null;
-  const rule = papers.length < walked ? `${cutRule}; of the ${papers.length} that are ${limitRule}` : cutRule;
+  if (shown === belonging && (belonging < papers.length || papers.length === walked)) return null;
+  const rule = papers.length < walked ? `${cutRule}; of the ${papers.length} nearest and most cited` : cutRule;
   return { shown, total: belonging + walked - papers.length, rule };
 }

@@ -40,6 +40,8 @@ const usualMentions = 1;
 /** So often a paper mentions what it comes from, where it does not state so. */
 const often = 5;
 const twice = 2;
+/** Without labels, one mention is enough if titles, neighbours and authors add up to this score. */
+const alike = 1.5;
 /** What only uses a paper comes from it when much of it is about that. */
 const usedOften = 3;
 /** What a paper is compared with is another answer of the same time, unless it is so many years older. */
@@ -110,8 +112,14 @@ export class Descent {
     if (mentions === undefined) return this.#kinds.length === 0;
     // Web pages and products are mentioned too, mostly without a year.
     if (this.#graph.years[older] === unknownYear) return false;
+    if (this.#kinds.length === 0) return mentions >= Math.min(twice, this.#mostMentions) || this.#isAlike(older);
     if (asked === 'newer') return mentions >= Math.min(twice, this.#mostMentions);
     return mentions >= (hasOrigin ? often : Math.min(often, Math.max(twice, this.#mostMentions)));
+  }
+
+  #isAlike(older: number): boolean {
+    const { title, near, author } = this.from(older);
+    return title + near + author >= alike;
   }
 
   /** Whether a use counts as descent: the newer paper mentions the older one only in its introduction or background, or often. */

@@ -14,6 +14,17 @@ export interface CutTree {
   readonly hidden: ReadonlyMap<number, number>;
 }
 
+export interface CutPreferences {
+  /** Kept before all others. */
+  readonly listed?: ReadonlySet<number>;
+  /** Kept next. */
+  readonly landmarks?: ReadonlySet<number>;
+  /** Worldwide citations by paper number; 0: unknown. */
+  readonly worldwide?: Uint32Array;
+}
+
+/** What the logarithm of worldwide citations counts beside that of citations in the answer. */
+const worldwideWeight = 0.5;
 /** What a citation by nobody but its parent counts. */
 const aloneCited = 0.2;
 
@@ -25,11 +36,13 @@ export function cutTree(
   tree: readonly TreePaper[],
   limit: number,
   opened: ReadonlySet<number> = new Set(),
+  { listed, landmarks, worldwide }: CutPreferences = {},
 ): CutTree {
   if (tree.length <= limit) return { papers: tree, hidden: new Map() };
   const parentOf = new Map(tree.map(({ paper, parent }) => [paper, parent]));
   const kept = new Set<number>();
-  for (const paper of byWorth(graph, tree)) {
+  const rank = (paper: number): number => (listed?.has(paper) ? 0 : landmarks?.has(paper) ? 1 : 2);
+  for (const paper of byWorth(graph, tree, worldwide).sort((a, b) => rank(a) - rank(b))) {
     const branch: number[] = [];
     for (let at: number | null = paper; at !== null && parentOf.has(at) && !kept.has(at); at = parentOf.get(at)!) {
       branch.push(at);
@@ -54,7 +67,7 @@ export function cutTree(
  * Worth: how surely a paper belongs to the root, times the logarithm of what else in the answer cites it. Below the root a citation
  * counts as surely as the citing paper comes from the root itself. Above it, what its parent alone cites goes first.
  */
-function byWorth(graph: CitationGraph, tree: readonly TreePaper[]): number[] {
+function byWorth(graph: CitationGraph, tree: readonly TreePaper[], worldwide: Uint32Array | undefined): number[] {
   const certainties = certaintyOfBranches(tree);
   const [all, sure] = [new Map<number, number>(), new Map<number, number>()];
   for (const [citing, references] of referencesAmong(graph, [...certainties.keys()], 'all')) {
@@ -68,7 +81,8 @@ function byWorth(graph: CitationGraph, tree: readonly TreePaper[]): number[] {
       // Numbers follow lineage: a parent with the larger number cites the paper.
       const isAbove = parent !== null && parent > paper;
       const cited = isAbove ? aloneCited + (all.get(paper) ?? 0) - 1 : 1 + (sure.get(paper) ?? 0);
-      return [paper, certainties.get(paper)! * Math.log2(1 + cited)] as const;
+      const fame = Math.log2(1 + cited) + worldwideWeight * Math.log2(1 + (worldwide?.[paper] ?? 0));
+      return [paper, certainties.get(paper)! * fame] as const;
     }),
   );
   return [...worth]

@@ -32,6 +32,7 @@ const perStep = 0.9;
  * others or are cited by them in passing, are left out. `direction` says where the answer
  * lies, seen from the roots. Only citations that lineage follows count; ties go to the older parent.
  *
+ * @param kept papers that stay even if a root is linked with them only in passing; `all`: every paper stays
  * @throws StemmaError `bad-input` for a number that is no paper
  */
 export function familyTree(
@@ -40,6 +41,7 @@ export function familyTree(
   roots: ArrayLike<number>,
   papers: ArrayLike<number>,
   direction: LineageDirection,
+  kept: ReadonlySet<number> | 'all' = new Set(),
 ): TreePaper[] {
   const isRoot = new Set(checkedRoots(graph, roots));
   const inAnswer = referencesAmong(graph, [...isRoot, ...checkedRoots(graph, papers)], 'lineage');
@@ -47,6 +49,9 @@ export function familyTree(
     direction === 'descendants'
       ? placesBelow(graph, facts, isRoot, inAnswer)
       : placesAbove(graph, facts, isRoot, inAnswer);
+  const isWanted = (paper: number, parent: number): boolean =>
+    places.get(paper) === elsewhere && (kept === 'all' || (kept.has(paper) && isRoot.has(parent)));
+  for (const [paper, place] of placesInPassing(graph, facts, inAnswer, direction, isWanted)) places.set(paper, place);
   return Array.from(papers).flatMap((paper) => {
     const place = places.get(paper);
     if (isRoot.has(paper) || place === elsewhere) return [];
@@ -120,6 +125,28 @@ function placesAbove(
       if (score !== null && (isRoot.has(parent) || !isCounted || score.certainty >= surely)) {
         keepBetter(places, older, { parent, score, worth: score.certainty * sure });
       } else if (!places.has(older)) places.set(older, elsewhere);
+    }
+  }
+  return places;
+}
+
+/** Hangs papers that do not descend from the answer on their strongest citation. */
+function placesInPassing(
+  graph: CitationGraph,
+  facts: DescentFacts,
+  inAnswer: ReadonlyMap<number, readonly number[]>,
+  direction: LineageDirection,
+  isWanted: (paper: number, parent: number) => boolean,
+): Map<number, Place | null> {
+  const places = new Map<number, Place | null>();
+  for (const [newer, references] of inAnswer) {
+    let descent: Descent | undefined;
+    for (const older of references) {
+      const [paper, parent] = direction === 'descendants' ? [newer, older] : [older, newer];
+      if (!isWanted(paper, parent)) continue;
+      descent ??= new Descent(graph, facts, newer);
+      const score = descent.from(older);
+      keepBetter(places, paper, { parent, score, worth: score.total });
     }
   }
   return places;

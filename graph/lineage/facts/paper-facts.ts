@@ -29,6 +29,9 @@ export interface PaperFacts {
   readonly worldwide: Uint32Array;
   /** Length by the printed page range; 0: unknown. */
   readonly pages: Uint16Array;
+  /** Hashes of each paper's label, and of its first author's surname with its year. */
+  readonly labels: Uint32Array;
+  readonly bylines: Uint32Array;
 }
 
 /** Returns a paper's worldwide citation count, or its count in the graph if that is higher. */

@@ -14,6 +14,8 @@ export interface ShownOptions {
   readonly isShown?: (paper: number) => boolean;
   /** At most so many: nearer ones first, then those with more citations in the graph, then by id. */
   readonly limit?: number;
+  /** Another count to rank by. */
+  readonly citationsOf?: (paper: number) => number;
 }
 
 export interface ShownPapers {
@@ -30,7 +32,7 @@ export interface ShownPaper {
 
 /** The papers of the traversal to show, in the order in which to show them. */
 export function shownPapers(graph: CitationGraph, traversal: Traversal, options: ShownOptions = {}): ShownPapers {
-  const { limit = traversal.papers.length } = options;
+  const { limit = traversal.papers.length, citationsOf = (paper) => timesCited(graph, paper) } = options;
   const yearOf = (paper: number): number => (graph.years[paper] === unknownYear ? 0x8000 : graph.years[paper]!);
   const papers: ShownPaper[] = [];
   let total = 0;
@@ -39,8 +41,7 @@ export function shownPapers(graph: CitationGraph, traversal: Traversal, options:
     const end = start + traversal.countsByDepth[depth]!;
     const level = passing(graph, traversal.papers.subarray(start, end), options);
     const room = limit - papers.length;
-    const kept =
-      level.length <= room ? [...level] : mostCited(level, room, (paper) => timesCited(graph, paper), graph.ids);
+    const kept = level.length <= room ? [...level] : mostCited(level, room, citationsOf, graph.ids);
     for (const paper of kept.sort((a, b) => yearOf(a) - yearOf(b) || graph.ids.compare(a, b)))
       papers.push({ paper, depth });
     total += level.length;

@@ -65,7 +65,9 @@ export const missingYears: fc.Arbitrary<Model> = several(
 export async function storeOf({ years, pairs }: Model): Promise<GraphStore> {
   const distinct = new Map(pairs.map((pair) => [pair.join(' '), pair]));
   return storeWith({
-    papers: years.map((year, number) => storedPaper({ id: idOf(number), year, referencesStatus: 'known' })),
+    papers: years.map((year, number) =>
+      storedPaper({ id: idOf(number), title: `Paper no. ${number}`, year, referencesStatus: 'known' }),
+    ),
     citations: [...distinct.values()].map(([citing, cited]) => ({
       citing: idOf(citing),
       cited: idOf(cited),

@@ -32,6 +32,10 @@ function shownIn({ papers }: StemmaAnswer) {
   return papers.map((each) => [each.paper.id, each.depth, each.parent === null] as const);
 }
 
+/** Scores depend a little on how rare a word is, which a scope counts among its own titles. */
+const withRoundedScores = (answer) =>
+  JSON.parse(JSON.stringify(answer, (key, value) => (key === 'final' ? value.toFixed(2) : value)));
+
 describe('a walk on a scope', () => {
   it('is the walk on the whole graph in every field, with limits, years and chains', async () => {
     await fc.assert(
@@ -233,7 +237,7 @@ describe('a graph beyond the bound', () => {
         const { scope, ...answer } = await ask(scoped);
         expect(scope).toMatchObject({ truncated: false, reason: expect.stringContaining('neighbourhood') });
         // All of this graph lies around each of its papers.
-        expect(answer).toEqual(await ask(whole));
+        expect(withRoundedScores(answer)).toEqual(withRoundedScores(await ask(whole)));
       }
     }
   });
