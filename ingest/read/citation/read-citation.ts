@@ -57,7 +57,11 @@ function readingsOf(text: string): CitationReading[] {
   const grouped = titleFirst(text);
   const [group] = grouped.authors;
   const isGroupSure = group !== undefined && (isOrganization(group) || yearBehindNames.test(text.slice(group.length)));
-  if (isGroupSure && behind === null && (people === null || (people.end < group.length && people.evidence < 2)))
+  if (
+    isGroupSure &&
+    (behind?.evidence ?? 0) < 2 &&
+    (people === null || (people.end < group.length && people.evidence < 2))
+  )
     return [grouped, ...first, ...last];
   const plain = venueBehindTitle(text) ?? grouped;
   const isBehind =
