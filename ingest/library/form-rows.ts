@@ -8,7 +8,7 @@ import { hashedKeysOf, hashes } from './form-keys.ts';
 import { hashKey } from './key-hash.ts';
 
 /** A printed form without what follows from its prints. */
-interface PrintedBody extends Pick<SourceReference, 'year' | 'identifiers'> {
+interface PrintedBody extends Pick<SourceReference, 'year' | 'identifiers' | 'print'> {
   readonly isUntitled?: true;
   readonly prints: readonly Print[];
 }
@@ -161,8 +161,8 @@ export class FormRows implements KnownForms {
     return row;
   }
 
-  #fromBody({ prints, year, identifiers, isUntitled }: PrintedBody): Form {
-    const { title, authors } = prints[0]!;
+  #fromBody({ prints, year, identifiers, isUntitled, print }: PrintedBody): Form {
+    const { title, authors, venue } = prints[0]!;
     const mold = this.#reader.ofReference({
       record: '',
       order: 0,
@@ -170,13 +170,20 @@ export class FormRows implements KnownForms {
       title: isUntitled === true ? null : title,
       authors,
       year,
-      venue: null,
+      venue,
       identifiers,
+      ...(print && { print }),
     });
     return withPrints(mold, prints);
   }
 }
 
-function toBody({ comparable, identifiers, wholeString, prints }: Form): PrintedBody {
-  return { year: comparable.year, identifiers, prints, ...(wholeString === null ? {} : { isUntitled: true }) };
+function toBody({ comparable, identifiers, wholeString, prints, locator }: Form): PrintedBody {
+  return {
+    year: comparable.year,
+    identifiers,
+    prints,
+    ...(locator && { print: locator.print }),
+    ...(wholeString === null ? {} : { isUntitled: true }),
+  };
 }

@@ -3,16 +3,19 @@
  * surest pair to the least sure. A pair is joined only when nothing in either group speaks against it, so that a chain of
  * small steps never ties two works together. The result is a pure function of the set of forms.
  */
+
+import { groupBy } from '../../graph/model/group-by.ts';
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import { type Comparable, compareDescriptions, haveDifferentSubtitles, type Verdict } from './compare.ts';
 import type { Form } from './forms.ts';
+import { isSameLocation } from './locator.ts';
 import type { Pair } from './pairs.ts';
 import { haveOpposedIdentifiers, isTellingAlone, recordRule } from './record-rules.ts';
 import { ownKeys, wordsKey } from './shared-keys.ts';
 import { statedPairs } from './stated-pairs.ts';
 import { titleSimilarity } from './title-similarity.ts';
 
-export type JoinRule = Pair['rule'] | 'identifier' | 'stated' | 'title-id' | 'same-as';
+export type JoinRule = Pair['rule'] | 'identifier' | 'stated' | 'location' | 'title-id' | 'same-as';
 
 /** A printed form that fits two different works equally well; it is kept apart from both. */
 export interface Ambiguity {
@@ -68,6 +71,7 @@ export function clusterForms(
   const apart = new Set(ambiguities.map(({ form }) => form));
   groups.joinAlong(byTitle.filter((edge) => !isCut(edge, forms, apart)));
   groups.joinStrings(inStrings);
+  groups.joinLocated();
   return { works: groups.works(), ambiguities, ruleOf: groups.ruleOf };
 }
 
@@ -183,6 +187,26 @@ class Groups {
     }
   }
 
+  /** A reference without a title joins the best known work at its location, unless two are known equally well. */
+  joinLocated(): void {
+    const forms = this.#forms;
+    for (const [key, located] of groupBy(forms.keys(), (at) => forms[at]!.locator?.key)) {
+      if (!key || located.length === 1) continue;
+      for (const at of located.filter((one) => forms[one]!.wholeString !== null)) {
+        const near = located
+          .slice(0, 4 * comparedMembers)
+          .filter((other) => isSameLocation(forms[at]!.locator, forms[other]!.locator));
+        const roots = [...new Set(near.map((other) => this.#root(other)))];
+        const others = roots.filter((root) => !this.areJoined(root, at) && !this.#areOpposed(root, at));
+        const known = (member: number) => howWellKnown(this.#membersOf(member));
+        const [best, second] = others.sort((a, b) => known(b) - known(a));
+        if (best === undefined) continue;
+        const isClear = known(best) > known(at) && (second === undefined || known(second) < known(best));
+        if (isClear || known(best) + known(at) === 0) this.#join(best, at, 'location');
+      }
+    }
+  }
+
   areJoined(a: number, b: number): boolean {
     return this.#root(a) === this.#root(b);
   }
@@ -277,6 +301,13 @@ class Groups {
   #isDecidedDifferent(a: Form, b: Form): boolean {
     return areDecidedDifferent(a, b, this.#decided);
   }
+}
+
+/** 3 with a record, 2 with a title, 1 with an identifier, else 0. */
+function howWellKnown(members: readonly Form[]): number {
+  if (members.some(({ record }) => record !== undefined)) return 3;
+  if (members.some(({ wholeString }) => wholeString === null)) return 2;
+  return Number(members.some(({ identifiers }) => identifierKeys(identifiers).length > 0));
 }
 
 /** The form that stands for a group: its first record, else the title that most strings print. */

@@ -8,6 +8,7 @@ import type { Author } from '../../graph/model/paper.ts';
 import { authorNames, type Evidence, type SourceRecord, type SourceReference } from '../evidence.ts';
 import { normalizeTitle } from '../titles.ts';
 import { type Comparable, type Description, toComparable } from './compare.ts';
+import { type Locator, toLocator } from './locator.ts';
 import { titleIdOf } from './paper-id.ts';
 
 export interface Form {
@@ -20,6 +21,8 @@ export interface Form {
   readonly identifiers: Identifiers;
   /** The title as it counts for ids; of a string without one, the whole string. */
   readonly titleId: string;
+  /** Of a record, and of a reference that a database gave in parts. */
+  readonly locator: Locator | undefined;
   /** Present when the form is a record. */
   readonly record?: SourceRecord;
   /** How strings print it; empty for a record. */
@@ -50,7 +53,7 @@ export class FormReader {
   ofRecord(record: SourceRecord): Form {
     const { key, title, year, identifiers } = record;
     const ready = this.#describe({ title, authors: authorNames(record.authors), year }, null);
-    return { key, ...ready, identifiers, record, prints: [], strings: 0 };
+    return { key, ...ready, identifiers, locator: toLocator(record, ready.comparable), record, prints: [], strings: 0 };
   }
 
   ofReference(reference: SourceReference): Mold {
@@ -59,12 +62,14 @@ export class FormReader {
     return known;
   }
 
-  #toMold({ title, raw, authors, year, identifiers }: SourceReference): Mold {
+  #toMold(reference: SourceReference): Mold {
+    const { title, raw, authors, year, identifiers } = reference;
     const ready = this.#describe(
       { title: title ?? '', authors: authorNames(authors), year },
       title === null ? raw : null,
     );
-    return { key: moldKey(ready, identifiers), ...ready, identifiers };
+    const mold = { ...ready, identifiers, locator: toLocator(reference, ready.comparable) };
+    return { key: moldKey(mold), ...mold };
   }
 
   /** A string of dots and brackets names no work: it is kept, and makes no paper. */
@@ -126,7 +131,7 @@ export function toPrint({ title, raw, authors, venue }: SourceReference): Print 
 }
 
 /** All of a printed form that a comparison looks at. */
-function moldKey({ comparable, wholeString, titleId }: Omit<Mold, 'key' | 'identifiers'>, identifiers: Identifiers) {
+function moldKey({ comparable, wholeString, titleId, identifiers, locator }: Omit<Mold, 'key'>) {
   const { normalized, main, genre, authors, year } = comparable;
   return [
     wholeString === null ? normalized : `"${wholeString}"`,
@@ -137,5 +142,6 @@ function moldKey({ comparable, wholeString, titleId }: Omit<Mold, 'key' | 'ident
     year ?? '',
     ...identifierKeys(identifiers),
     titleId,
+    ...(locator === undefined ? [] : [locator.key, locator.source, locator.print.volume, locator.print.pages]),
   ].join('|');
 }

@@ -126,6 +126,7 @@ function toAliases(works: readonly Work[]): Alias[] {
 export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
   identifier: 1,
   stated: 1,
+  location: 0.98,
   'same-as': 1,
   'title-id': 1,
   printed: 1,

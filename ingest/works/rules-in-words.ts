@@ -7,6 +7,7 @@ type Joining = Exclude<JoinRule, MatchObjection> | 'title-in-string' | 'group' |
 const joining: Readonly<Partial<Record<Joining, string>>> = {
   identifier: 'both have the same identifier',
   'title-id': 'both print the same title, first author and year',
+  location: 'one gives no title; first author, year, source, volume and page agree',
   stated: 'a source says that both identifiers name one work',
   'same-as': 'a person said that they are one work',
   'title-in-string': 'the title stands in the string, which gives no title of its own',

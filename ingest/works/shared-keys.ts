@@ -23,7 +23,7 @@ const longestString = 100;
 
 /** Forms that share one of these are one work unless something speaks against it. */
 export function identityKeys(form: Form): string[] {
-  return [...ownKeys(form), ...(form.record?.aliases ?? [])];
+  return [...ownKeys(form), ...(form.record?.aliases ?? []), ...(form.locator?.key ? [form.locator.key] : [])];
 }
 
 /** The keys by which a decision names a form. */
@@ -44,8 +44,9 @@ export function wordsKey(wholeString: string): string {
  * in the keys: "Study Number 12" is never compared with thousands of its kind. Only a title without subtitle is compared with
  * one whose subtitle has numbers of its own.
  */
-export function titleKeys({ comparable, wholeString }: Form): SharedKeys {
-  if (wholeString !== null) return keysOfString(wholeString);
+export function titleKeys({ comparable, wholeString, locator }: Form): SharedKeys {
+  // A reference that came in parts hides no title.
+  if (wholeString !== null && locator === undefined) return keysOfString(wholeString);
   const { compact, main, skeleton, normalized } = comparable;
   if (compact === '') return { has: [], asks: [] };
   const beginning = compact.slice(0, edgeLetters);

@@ -96,11 +96,14 @@ function stubPaper(forms: readonly Form[], preferred: Form, isOwned: (key: strin
     identifiers: ownedOnly(identifiers, isOwned),
     isPublished: false,
   }));
-  const printedTitles = preferred.prints.map(({ title, count }) => [title, count] as const);
+  const shown = (title: string) => (isIndexEntry(preferred) ? title.replace(/, DOI .*/, '') : title);
+  const printedTitles = preferred.prints.map(({ title, count }) => [shown(title), count] as const);
+  const print = preferred.locator?.print ?? {};
   const printedVenues = forms.flatMap(({ prints }) => prints.map((print) => [print.venue, print.count] as const));
   const venue = mostFrequent(printedVenues);
   const authors = longestList(preferred, forms);
   const hasLink = preferred.prints.some((print) => print.hasLink);
+  const type = venue !== null ? typeOfPrintedVenue(venue) : authors.length === 0 && hasLink ? 'webpage' : 'document';
   return {
     id: chooseId(identified, preferred.titleId),
     title: withoutMarkup(mostFrequent(plainest(printedTitles)) ?? '')
@@ -111,21 +114,33 @@ function stubPaper(forms: readonly Form[], preferred: Form, isOwned: (key: strin
     publishedOn: null,
     authors,
     venue,
-    type: venue !== null ? typeOfPrintedVenue(venue) : authors.length === 0 && hasLink ? 'webpage' : 'document',
+    type: type === 'document' && print.volume !== undefined ? 'article-journal' : type,
     abstract: null,
     identifiers: unite(identified),
     url: null,
     status: 'stub',
     referencesStatus: 'unknown',
     reportedReferenceCount: null,
+    ...(Object.keys(print).length > 0 && { print }),
   };
+}
+
+/** A database's reference without title: "Ahuja G, 2000, ADMIN SCI QUART, V45, P425". */
+function isIndexEntry({ locator, wholeString }: Form): boolean {
+  return locator !== undefined && wholeString !== null;
 }
 
 /** The form that most strings print; ties to the one with more known, then by key. */
 function mostPrinted(forms: readonly Form[]): Form {
   const known = ({ comparable }: Form) =>
     Number(comparable.year !== null) + Number(comparable.authors.surnames.length > 0);
-  return [...forms].sort((a, b) => b.strings - a.strings || known(b) - known(a) || (a.key < b.key ? -1 : 1))[0]!;
+  return [...forms].sort(
+    (a, b) =>
+      Number(isIndexEntry(a)) - Number(isIndexEntry(b)) ||
+      b.strings - a.strings ||
+      known(b) - known(a) ||
+      (a.key < b.key ? -1 : 1),
+  )[0]!;
 }
 
 /** Printed identifiers of kinds that no record gives, where all strings that print one print the same. */

@@ -2,6 +2,7 @@
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { compareDescriptions } from '../../works/compare.ts';
 import type { Form } from '../../works/forms.ts';
+import { isSameLocation } from '../../works/locator.ts';
 import { recordRule } from '../../works/record-rules.ts';
 import { ruleInWords } from '../../works/rules-in-words.ts';
 import { identityKeys } from '../../works/shared-keys.ts';
@@ -72,6 +73,7 @@ function linkOf(form: Form, other: Form, { decided, storedRule }: Context): Link
   const verdict = compareDescriptions(form.comparable, other.comparable);
   const rule = recordRule(form, other, verdict);
   if (rule !== null) return { rule, strength: 2 + Math.max(0, Math.min(1, verdict.rank)), detail: '' };
+  if (isSameLocation(form.locator, other.locator)) return { rule: 'location', strength: 1.5, detail: '' };
   const stored = storedRule(form);
   if (stored === 'title-in-string' || stored === 'imported') return { rule: stored, strength: 1, detail: '' };
   return { rule: 'group', strength: verdict.rank - 10, detail: stored === null ? '' : ` (${ruleInWords(stored)})` };

@@ -4,6 +4,7 @@
  */
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
+import { citedReferenceReader } from '../cited/cited-references.ts';
 import { plainText, prepareLatex, strippedLatex, verbatim } from '../csl/bibtex-latex.ts';
 import { bibtexToCsl, type CslLike } from '../csl/citation-js.ts';
 import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
@@ -50,6 +51,7 @@ export function readBibtexList(text: string, options: { readonly name: string })
   const file = splitBibtex(clean);
   const keys = new BibtexKeys(file.entries);
   const groups = jabrefGroups(file.jabref);
+  const readCited = citedReferenceReader();
   const warnings: string[] = [];
   const entries: BibliographicEntry[] = [];
   const skipped: SkippedItem[] = file.comments.map(({ line, text: comment }) => ({
@@ -62,8 +64,9 @@ export function readBibtexList(text: string, options: { readonly name: string })
       skipped.push({ line: entry.line, text: entry.raw.slice(0, 200), reason: 'shared data' });
       continue;
     }
-    const read = readEntry(entry, keys, groups);
-    entries.push(read.entry);
+    const { rest, cited } = splitCited(entry);
+    const read = readEntry(rest, keys, groups);
+    entries.push(cited === undefined ? read.entry : { ...read.entry, references: readCited(cited) });
     for (const problem of read.problems)
       warnings.push(`${options.name}, line ${entry.line}: ${label(entry)}: ${problem}`);
   }
@@ -73,6 +76,16 @@ export function readBibtexList(text: string, options: { readonly name: string })
   if (entries.length === 0) warnings.push(`${options.name}: no entries ("@article{key, title = {…}, …}") found.`);
   const items = bibliographicItems(entries);
   return { title: titleOfName(options.name), items, sections: [], skipped, warnings: shortened(warnings) };
+}
+
+/** Takes the cited references out of an entry of Web of Science or Scopus. They are plain text with a few escapes. */
+function splitCited(entry: BibtexEntry): { readonly rest: BibtexEntry; readonly cited?: string } {
+  const name = entry.fields.has('cited-references') ? 'cited-references' : 'references';
+  const written = entry.fields.get(name) ?? '';
+  // Other bibliographies keep a count or citation keys under this name.
+  if (!/, \d{4}, |\(\d{4}\)/.test(written)) return { rest: entry };
+  const fields = new Map([...entry.fields].filter(([field]) => field !== name));
+  return { rest: { ...entry, fields }, cited: verbatim(written).replace(/(?<!\.)\n\s*/g, ' ') };
 }
 
 function readEntry(

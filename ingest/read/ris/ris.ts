@@ -3,6 +3,7 @@
 import { isIssn } from '../../../graph/model/further-fields.ts';
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
+import { citedReferenceReader } from '../cited/cited-references.ts';
 import { type CslLike, risToCsl } from '../csl/citation-js.ts';
 import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
 import { furtherRis } from '../csl/further-fields.ts';
@@ -51,11 +52,19 @@ const parsedTags = new Set(`TY TI T1 CT BT ST T2 T3 JF JO JA J2 PB`.split(' '));
 export function readRisList(text: string, options: { readonly name: string }): ReadListResult {
   const file = splitRis(checkBibliographyText(text, options.name));
   const warnings: string[] = [];
+  const readCited = citedReferenceReader();
   const entries = file.records.map((record) => {
-    const { entry, problems } = readRecord(record);
+    // Scopus lists the cited references in a note.
+    const notes = record.tags.get('N1') ?? [];
+    const cited = notes.find((note) => /^References: .*\(\d{4}\)/.test(note));
+    const tags = new Map(record.tags).set(
+      'N1',
+      notes.filter((note) => note !== cited),
+    );
+    const { entry, problems } = readRecord({ ...record, tags });
     for (const problem of problems)
       warnings.push(`${options.name}, line ${record.line}: ${entry.kindReason}: ${problem}`);
-    return entry;
+    return cited === undefined ? entry : { ...entry, references: readCited(cited.replace('References: ', '')) };
   });
   const stray = file.strays[0];
   if (stray !== undefined) {

@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest';
+import { ingest } from '../../../../ingest/pipeline/ingest.ts';
+import { readFileOf } from '../../../support/read-file.ts';
+import { temporaryStores } from '../../../support/temporary-store.ts';
+
+const older =
+  'Van Eck, N.J., Holm, E., Salt, ice and peat (2001) Coast. Lett., 12 (3), pp. 45-67. , Leiden; Brill; Burt, R.S., (1992) Structural Holes, , Harvard';
+const newer =
+  'Van Eck N.J., Holm E., Salt, ice and peat, Coast. Lett., 12, 3, pp. 45-67, (2001); Burt R.S., Structural Holes, (1992)';
+const scopusTable = (references: string) =>
+  `Title,Year,DOI,References\nTidal mixing,2019,10.4321/citing,"${references}"\n`;
+
+describe('cited references are read', () => {
+  it.each([
+    ['an older Scopus table', scopusTable(older)],
+    ['a newer Scopus table', scopusTable(newer)],
+    ['a Scopus table with semicolons between authors', scopusTable(newer.replace('N.J.,', 'N.J.;'))],
+    ["Scopus's BibTeX", `@article{a, title={Tidal mixing}, references={${older}}}`],
+    ["Scopus's RIS", `TY  - JOUR\nTI  - Tidal mixing\nN1  - References: ${older.replace('; Burt', ';\nBurt')}\nER  - `],
+  ])('from %s', async (_, text) => {
+    expect((await readFileOf('export', text)).entries[0].references).toMatchObject([
+      { authors: ['N. J. Van Eck', 'E. Holm'], title: 'Salt, ice and peat', venue: 'Coast. Lett.', year: 2001 },
+      { authors: ['R. S. Burt'], title: 'Structural Holes', year: 1992 },
+    ]);
+  });
+
+  const [first, second] = [
+    'HOLM E, 2001, COAST LETT, V12, P45, DOI [10.4321/a_1;2-X, 10.4321/b]',
+    '[Anonymous], 1992, PEAT',
+  ];
+  it.each([
+    ['plain text', `PT J\nTI Tidal mixing\nPY 2019\nCR ${first}\n   ${second}\nER`],
+    ['table', `AU\tTI\tCR\nLi, W\t"Tidal mixing\t${first}; ${second}`],
+    [
+      'BibTeX',
+      `@article{ WOS:1,\nTitle = {{Tidal mixing}},\nCited-References = {{${first}.\n   ${second}.}},\n}`
+        .replaceAll('[', '{[}')
+        .replace('_', '\\_'),
+    ],
+  ])("from Web of Science's %s", async (_, text) => {
+    expect((await readFileOf('export', text)).entries[0].references).toMatchObject([
+      { authors: ['E. Holm'], title: null, venue: 'COAST LETT', year: 2001, doi: '10.4321/a_1;2-x' },
+      { authors: [], year: 1992 },
+    ]);
+  });
+
+  it("from Lens's ids, as far as the file has their rows", async () => {
+    const { entries, warnings } = await readFileOf(
+      'a.csv',
+      'Lens ID,Title,Year,References\n0-1,Peat,2001,\n0-2,Ice,2019,0-1; 0-9',
+    );
+    expect(entries[1].references).toMatchObject([{ title: 'Peat' }]);
+    expect(warnings.join()).toContain('outside the file');
+  });
+});
+
+describe('a reference without title', () => {
+  const record = (title: string, doi: string) =>
+    `PT J\nAU van Eck, NJ\nTI ${title}\nSO The Coastal Letters\nPY 2001\nVL 12\nBP 45\nDI ${doi}\nER\n`;
+  const citing = (...references: string[]) =>
+    `PT J\nTI Tidal mixing\nPY 2019\nDI 10.4321/citing\nCR ${references.join('\n   ')}\nER\n`;
+  const peat = record('Salt, ice and peat', '10.4321/peat');
+  const reference = 'VANECK NJ, 2001, COAST LETT, V12, P45';
+
+  /** Ingests the files one after the other. @returns the titles that the citing paper cites */
+  async function citedTitles(texts: string[], names = ['a', 'b']) {
+    const stores = await temporaryStores();
+    for (const [at, text] of texts.entries())
+      await ingest(stores, { lists: [{ origin: names[at], name: names[at], text }], collections: [], sources: [] });
+    const { papers } = stores.library;
+    const ids = papers.connected(['doi:10.4321/citing']).citations.map(({ cited }) => cited);
+    return [...papers.find(ids).values()].map(({ title }) => title).sort();
+  }
+
+  it('finds its record in another file, in either order', async () => {
+    expect(await citedTitles([peat, citing(reference)])).toEqual(['Salt, ice and peat']);
+    expect(await citedTitles([citing(reference), peat])).toEqual(['Salt, ice and peat']);
+  });
+
+  it('takes its title from a reference of Scopus', async () => {
+    expect(await citedTitles([citing(reference), scopusTable(newer)])).toEqual([
+      'Salt, ice and peat',
+      'Structural Holes',
+    ]);
+  });
+
+  it('stays apart when author, year, source, volume, page or DOI differs', async () => {
+    const changes = [
+      ['VANECK', 'HOLM'],
+      ['2001', '2002'],
+      ['COAST', 'PHYS'],
+      ['V12', 'V13'],
+      ['P45', 'P46'],
+      ['P45', 'P45, DOI 10.4321/x'],
+    ];
+    const titles = await citedTitles([peat + citing(...changes.map(([from, to]) => reference.replace(from, to)))]);
+    expect(titles).toHaveLength(changes.length);
+    expect(titles).not.toContain('Salt, ice and peat');
+  });
+
+  it('stays apart when two records begin on its page', async () => {
+    expect(await citedTitles([peat + record('A note on eels', '10.4321/eels') + citing(reference)])).toEqual([
+      reference,
+    ]);
+  });
+
+  it('is one work in all its spellings', async () => {
+    const spellings = [
+      reference,
+      'van Eck N. J., 2001, Coastal Letters, V12, P45, DOI 10.4321/peat',
+      'Burt RS, 1992, STRUCTURAL HOLES',
+      'Burt Ronald S, 1992, Structural Holes',
+    ];
+    expect(await citedTitles([citing(...spellings)])).toHaveLength(2);
+  });
+
+  it('goes when the export no longer has it', async () => {
+    expect(await citedTitles([citing(reference, 'Burt RS, 1992, HOLES'), citing(reference)], ['a', 'a'])).toEqual([
+      reference,
+    ]);
+  });
+});
