@@ -29,7 +29,8 @@ export async function snapshotParts(path: string): Promise<string[]> {
   if (found === undefined) throw new StemmaError('not-found', `There is no file or folder ${path}.`);
   if (!found.isDirectory()) return [path];
   const below = await readdir(path, { recursive: true });
-  const parts = below.filter((name) => /\.(gz|jsonl|ndjson|parquet)$/.test(name));
+  // Beside the parts lie tables of ids, such as `deleted_ids.csv.gz`.
+  const parts = below.filter((name) => /(?<!\.csv)\.(gz|jsonl|ndjson|parquet)$/.test(name));
   if (parts.length === 0)
     throw new StemmaError('bad-input', `${path} has no parts of a snapshot (.gz, .jsonl or .parquet).`);
   const ofWorks = parts.filter((name) => name.split(sep).includes('works'));

@@ -49,6 +49,7 @@ async function snapshot(): Promise<string> {
   const parts = {
     'works/updated_date=2026-10-01/part_0000.gz': gzipSync(lines.slice(0, 2).join('')),
     'works/updated_date=2026-10-02/part_0000.gz': gzipSync(lines.slice(2).join('')),
+    'works/deleted_ids.csv.gz': gzipSync('work_id,deleted_date\nhttps://openalex.org/W99,2026-09-23\n'),
     'authors/part_0000.gz': gzipSync('{"id":"https://openalex.org/A1"}\n'),
   };
   for (const [name, content] of Object.entries(parts)) {
