@@ -27,7 +27,7 @@ import { runPlan } from '../run/ingesting.ts';
 import { checkAsMarkdown } from '../text/check-markdown.ts';
 import { checkAsSarif } from '../text/check-sarif.ts';
 import { checkInWords, uncheckedInWords } from '../text/check-text.ts';
-import type { CheckedFile } from '../text/checked-file.ts';
+import { type CheckedFile, coverageOf } from '../text/checked-file.ts';
 import { counted } from '../text/report.ts';
 
 export interface CheckCommandOptions extends Overrides, Pick<OnlineOptions, 'offline' | 'refresh' | 'sources'> {
@@ -63,13 +63,14 @@ export async function checkCommand(name: string, options: CheckCommandOptions): 
     const report = (await runPlan(stores, plan, { json: false, always: true, home: config.home }))!;
     const ids = report.lists.map(({ id }) => id);
     const atHand = [await openLocalFile(bundledBibliographies(), { name: 'bundled' })];
-    const file = await checkFile(stores, name, ids, {
+    const checked = await checkFile(stores, name, ids, {
       atHand,
       kinds,
       online: report.online.noNetwork ? null : online,
       options,
       home: config.home,
     });
+    const file = report.online.noNetwork ? { ...checked, online: report.online } : checked;
     if (options.accept === true) {
       const today = new Date().toISOString().slice(0, 10);
       const path = await acceptFindings(stores.library.lists.find(ids[0]!)!.list, file.findings, {
@@ -143,10 +144,9 @@ async function withPatch(name: string, report: OpenReport, read: string): Promis
   return { ...report, path, patch: isFitting ? patchOf(text, path, edits) : '' };
 }
 
-function exitCodeOf({ findings, online, notLookedUp, unchecked }: CheckedFile): number {
-  if (findings.length > 0) return exitCodes.failed;
-  const isSilent = online.missing.length > 0 || notLookedUp > 0 || unchecked.some(({ didAnswer }) => !didAnswer);
-  return isSilent ? exitCodes.partsMissing : exitCodes.done;
+function exitCodeOf(file: CheckedFile): number {
+  if (file.findings.length > 0) return exitCodes.failed;
+  return coverageOf(file) === 'all' ? exitCodes.done : exitCodes.partsMissing;
 }
 
 function linkOptions({ allowPrivate }: CheckCommandOptions) {

@@ -1,15 +1,16 @@
 /** What `stemma check` found, as a comment on a pull request. */
 import type { ListFinding } from '../../ingest/index.ts';
-import type { CheckedFile } from './checked-file.ts';
+import { resultInWords, uncheckedInWords } from './check-text.ts';
+import { type CheckedFile, coverageOf } from './checked-file.ts';
 import { counted } from './report.ts';
 
 /** GitHub takes comments of 65,536 characters. */
 const mostFindings = 40;
 const longestPatch = 10_000;
 
-export function checkAsMarkdown({ path, findings, since, patch }: CheckedFile): string {
-  const isNew = since === null ? '' : 'new ';
-  const summary = findings.length === 0 ? `nothing ${isNew}found` : counted(findings.length, `${isNew}finding`);
+export function checkAsMarkdown(file: CheckedFile): string {
+  const { path, findings, since, patch } = file;
+  const summary = `${resultInWords(file)}${coverageOf(file) === 'part' ? ' (partly checked)' : ''}`;
   const gone = since === null || since.gone.length === 0 ? '' : `, ${since.gone.length} mended`;
   return [
     `### ${escaped(path)}: ${summary}${gone}`,
@@ -18,9 +19,17 @@ export function checkAsMarkdown({ path, findings, since, patch }: CheckedFile): 
     ...(since === null || since.stayed.length === 0
       ? []
       : folded(`${counted(since.stayed.length, 'finding')} from before`, listed(since.stayed))),
+    ...(coverageOf(file) === 'all' ? [] : folded('What could not be checked', gaps(file))),
     ...(patch === '' || patch.length > longestPatch ? [] : folded('The changes as a patch', fenced(patch))),
     '',
   ].join('\n');
+}
+
+function gaps(file: CheckedFile): string[] {
+  const { missing, noNetwork } = file.online;
+  const reasons = new Map(missing.toReversed().map(({ source, detail }) => [source, detail]));
+  const lines = [...(noNetwork ? ['No source could be reached.'] : reasons.values()), ...uncheckedInWords(file)];
+  return lines.map((line) => escaped(line).replace(/^ */, '$&- '));
 }
 
 function listed(findings: readonly ListFinding[]): string[] {

@@ -1,18 +1,26 @@
 /** What `stemma check` found: where and about what, in the form that editors and terminals make links of, and below it why. */
-import type { CheckedFile } from './checked-file.ts';
+import { type CheckedFile, coverageOf } from './checked-file.ts';
 import { counted } from './report.ts';
 
 const shownUnchecked = 5;
 
-export function checkInWords({ path, list, findings, since }: CheckedFile): string {
+export function checkInWords(file: CheckedFile): string {
+  const { path, list, findings, since } = file;
   const lines = findings.map(({ line, kind, subject, reason, proposal }) => {
     const place = line === null ? path : `${path}:${line}`;
     return `${place}: ${kind}: ${subject}\n    ${reason}${proposal === null ? '' : `; ${proposal}`}`;
   });
-  const isNew = since === null ? '' : 'new ';
-  const found = findings.length === 0 ? `nothing ${isNew}found` : counted(findings.length, `${isNew}finding`);
+  const found = resultInWords(file);
   const summary = since === null ? found : `${found}, ${since.stayed.length} as before, ${since.gone.length} mended`;
   return `${[...lines, `${list.title}: ${summary}.`].join('\n')}\n`;
+}
+
+/** Never "nothing found" when no host answered. */
+export function resultInWords(file: CheckedFile): string {
+  const isNew = file.since === null ? '' : 'new ';
+  const isSilent = coverageOf(file) === 'none';
+  if (file.findings.length === 0) return isSilent ? 'not checked (no host answered)' : `nothing ${isNew}found`;
+  return `${counted(file.findings.length, `${isNew}finding`)}${isSilent ? ' (no host answered)' : ''}`;
 }
 
 /** What is not reported: accepted findings, lines that were not looked up, links whose host did not answer. */

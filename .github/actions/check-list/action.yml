@@ -9,10 +9,19 @@ inputs:
     description: "Kinds of findings, with spaces between: retracted published dead-link moved-link repeated wrong-year misspelt-title unresolved missing. All unless given"
     default: ""
   fail:
-    description: Whether a finding fails the job
+    description: Whether the job fails on a finding, and when no host answered
     default: "false"
   mailto:
     description: Your mail address, for metadata services that answer faster to people they can reach
+    default: ""
+  openalex-key:
+    description: Your OpenAlex key, from a secret. Without one, all jobs on the runner's IP address share one daily budget
+    default: ""
+  s2-key:
+    description: Your Semantic Scholar key, from a secret
+    default: ""
+  crossref-key:
+    description: Your Crossref Metadata Plus key, from a secret
     default: ""
   token:
     description: Writes the comment; needs `pull-requests:write`
@@ -21,6 +30,9 @@ outputs:
   findings:
     description: How many there are; in a pull request, how many it adds
     value: ${{ steps.check.outputs.findings }}
+  complete:
+    description: Whether every host answered, as true or false
+    value: ${{ steps.check.outputs.complete }}
 runs:
   using: composite
   steps:
@@ -47,4 +59,7 @@ runs:
         FAIL: ${{ inputs.fail }}
         GITHUB_TOKEN: ${{ inputs.token }}
         STEMMA_MAILTO: ${{ inputs.mailto }}
+        STEMMA_OPENALEX_KEY: ${{ inputs.openalex-key || env.STEMMA_OPENALEX_KEY }}
+        STEMMA_S2_KEY: ${{ inputs.s2-key || env.STEMMA_S2_KEY }}
+        STEMMA_CROSSREF_KEY: ${{ inputs.crossref-key || env.STEMMA_CROSSREF_KEY }}
         STEMMA_HOME: ${{ runner.temp }}/stemma

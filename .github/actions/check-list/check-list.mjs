@@ -32,11 +32,18 @@ const run = spawnSync(process.execPath, [command, 'check', list, ...options, '--
 });
 // 1 stands for findings and for failure; only findings have a text.
 if (run.stdout === '') process.exit(run.status || 1);
-const findings = Number(/: (\d+) (?:new )?findings?\b/.exec(run.stdout.split('\n', 1)[0])?.[1] ?? 0);
+const [heading] = run.stdout.split('\n', 1);
+const isPartial = heading.includes('(partly checked)');
+const isUnchecked = heading.includes('(no host answered)') || (run.status === 3 && !isPartial);
+const findings = Number(/: (\d+) (?:new )?findings?\b/.exec(heading)?.[1] ?? 0);
 if (summary !== '') appendFileSync(summary, run.stdout);
-if (output !== '') appendFileSync(output, `findings=${findings}\n`);
-if (pull !== undefined) await comment(`${marker}\n${run.stdout}`, findings);
-process.exitCode = fail === 'true' && findings > 0 ? 1 : 0;
+if (output !== '') appendFileSync(output, `findings=${findings}\ncomplete=${!isPartial && !isUnchecked}\n`);
+if (isPartial || isUnchecked) {
+  console.log(`::warning::${isPartial ? 'Some hosts did not answer' : 'No host answered'}; see the job's summary.`);
+}
+// A run without answers must not replace the findings of an earlier one.
+if (pull !== undefined && (findings > 0 || !isUnchecked)) await comment(`${marker}\n${run.stdout}`, findings);
+process.exitCode = fail === 'true' && (findings > 0 || isUnchecked) ? 1 : 0;
 
 /** The list as it is without the pull request, in a file; null when it is new. */
 async function formerVersion(commit) {

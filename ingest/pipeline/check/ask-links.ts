@@ -6,9 +6,11 @@ import type { Response } from 'undici';
 import { isStemmaError } from '../../../graph/model/errors.ts';
 import { type Clock, systemClock } from '../../sources/http/clock.ts';
 import { Lane } from '../../sources/http/lane.ts';
+import { ProxyError } from '../../sources/http/proxy.ts';
 import { BadRedirect, follow, openWays, rootCause, type Ways } from '../../sources/http/wire.ts';
 import { checkedLookup, checkHost, type Permits } from '../fetch/checked-hosts.ts';
 import { isPublicAddress } from '../fetch/public-address.ts';
+import { RedirectCookies } from './redirect-cookies.ts';
 
 export type LinkAnswer =
   /** `to`: where it ended, if not where it began; `forGood`: each step of the way there says that it is meant to stay. */
@@ -27,7 +29,8 @@ export interface LinkOptions {
 }
 
 const timeoutMs = 20_000;
-const mostRedirects = 8;
+/** As many as browsers follow. */
+const mostRedirects = 20;
 const permanent: ReadonlySet<number> = new Set([301, 308]);
 /** The name belongs to nobody, unless no name can be looked up. */
 const unknownHost = 'ENOTFOUND';
@@ -91,11 +94,17 @@ async function send(
     signal: signal === undefined ? late : AbortSignal.any([late, signal]),
   };
   const statuses: number[] = [];
+  // Publishers redirect until they get their cookie back.
+  const cookies = new RedirectCookies();
   const following = {
     ways,
     mostRedirects,
     check: (next: URL) => checkHost(next, permits),
-    onRedirect: (status: number) => statuses.push(status),
+    onRedirect: ({ status, headers }: Response, from: URL) => {
+      statuses.push(status);
+      cookies.add(from, headers.getSetCookie());
+    },
+    headersFor: (url: URL) => cookies.headersFor(url),
   };
   try {
     const { response, url } = await follow(address, init, following);
@@ -104,6 +113,8 @@ async function send(
     return answerOf(response, statuses.length === 0 ? null : url, forGood);
   } catch (error) {
     signal?.throwIfAborted();
+    if (error instanceof BadRedirect && !cookies.isEmpty)
+      return { is: 'unknown', why: 'redirects in a loop that may need a browser', didAnswer: true };
     return failure(error, late.aborted);
   }
 }
@@ -118,6 +129,7 @@ function failure(error: unknown, isLate: boolean): LinkAnswer {
   const unknown = (why: string): LinkAnswer => ({ is: 'unknown', why, didAnswer: false });
   if (isLate) return unknown(`no answer within ${timeoutMs / 1000} s`);
   if (error instanceof BadRedirect) return { is: 'gone', why: error.message };
+  if (error instanceof ProxyError) return unknown(error.message);
   const cause = rootCause(error);
   if (isStemmaError(cause)) return { is: 'unknown', why: 'not a public address', didAnswer: true };
   const { code = '', message } = cause as NodeJS.ErrnoException;

@@ -10,9 +10,10 @@ const preprintServer = /\b(?:arxiv|corr|preprint|biorxiv|medrxiv|ssrn)\b/i;
 export function published(list: CheckedList): Finding[] {
   return list.entries.flatMap((checked): Finding[] => {
     const { named, entry } = checked;
-    if (named === null || !isNamedAsPreprint(named.mention)) return [];
-    const version = publishedVersion(list.recordsOf(named.paper.id));
-    if (version === undefined) return [];
+    if (named === null) return [];
+    const records = list.recordsOf(named.paper.id);
+    const version = isNamedAsPreprint(named.mention, records) ? publishedVersion(records) : undefined;
+    if (version === undefined || version.identifiers.doi === named.mention.identifiers.doi) return [];
     const { venue, year, identifiers } = version;
     const where = [venue, year !== null && venue?.includes(String(year)) !== true ? year : null]
       .filter((part) => part !== null)
@@ -37,9 +38,12 @@ export function published(list: CheckedList): Finding[] {
   });
 }
 
-function isNamedAsPreprint({ identifiers, venue }: PaperMention): boolean {
+function isNamedAsPreprint({ identifiers, venue }: PaperMention, records: readonly PaperRecord[]): boolean {
   const isPrinted = venue !== null && !preprintServer.test(venue);
-  return identifiers.arxiv !== undefined && identifiers.doi === undefined && !isPrinted;
+  if (isPrinted) return false;
+  if (identifiers.doi === undefined) return identifiers.arxiv !== undefined;
+  // Other sources file the published DOI on the record of a preprint.
+  return records.some(({ key, type }) => key === `crossref:${identifiers.doi}` && type === 'article');
 }
 
 /** The first that has a DOI of its own and a place where it appeared. */

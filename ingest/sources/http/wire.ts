@@ -54,7 +54,9 @@ export interface Following {
   readonly mostRedirects: number;
   /** Throws when this address is not to be asked; called before each request. */
   readonly check: (url: URL) => void | Promise<void>;
-  readonly onRedirect?: (status: number) => void;
+  readonly onRedirect?: (response: Response, from: URL) => void;
+  /** Further headers for one step. */
+  readonly headersFor?: (url: URL) => Record<string, string>;
 }
 
 /**
@@ -64,17 +66,17 @@ export interface Following {
  */
 export async function follow(
   address: string,
-  init: RequestInit,
-  { ways, mostRedirects, check, onRedirect }: Following,
+  init: RequestInit & { readonly headers: Record<string, string> },
+  { ways, mostRedirects, check, onRedirect, headersFor }: Following,
 ): Promise<{ readonly response: Response; readonly url: string }> {
   let url = new URL(address);
   for (let hops = 0; ; hops++) {
     await check(url);
-    const response = await sendOnce(url, init, ways);
+    const response = await sendOnce(url, { ...init, headers: { ...init.headers, ...headersFor?.(url) } }, ways);
     const location = response.headers.get('location');
     if (!redirects.has(response.status) || location === null) return { response, url: url.href };
     await response.body?.cancel();
-    onRedirect?.(response.status);
+    onRedirect?.(response, url);
     if (hops === mostRedirects) throw new BadRedirect(`redirects more than ${mostRedirects} times`);
     if (!URL.canParse(location, url.href)) throw new BadRedirect('redirects to an invalid address');
     // The others turn a POST into a GET.

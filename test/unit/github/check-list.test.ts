@@ -6,8 +6,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { sourceNames } from '../../../ingest/sources/source-names.ts';
 import { NODE_OPTIONS } from '../../support/run-cli.ts';
 import { temporaryFolder } from '../../support/temporary-store.ts';
+import { nastyServer } from '../ingest/sources/http/nasty-server.ts';
 
 const script = fileURLToPath(new URL('../../../.github/actions/check-list/check-list.mjs', import.meta.url));
 
@@ -17,7 +19,7 @@ const [, , ...args] = process.argv;
 const since = args.indexOf('--since');
 const former = since < 0 ? 'nothing' : readFileSync(args[since + 1], 'utf8');
 console.log(\`### README.md: \${process.env.FOUND}\\n\\n\${args.filter((arg, at) => at !== since + 1 || since < 0).join(' ')} against \${former}\`);
-process.exitCode = process.env.FOUND.startsWith('nothing') ? 0 : 1;`;
+process.exitCode = process.env.FOUND.includes('partly') ? 3 : process.env.FOUND.startsWith('nothing') ? 0 : 1;`;
 
 let server: Server;
 let comments: { id: number; body: string }[];
@@ -45,7 +47,7 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-function run(found: string, fail = 'false'): Promise<number | null> {
+function run(found: string, fail = 'false', more = {}): Promise<number | null> {
   const env = {
     NODE_OPTIONS,
     PATH: process.env.PATH,
@@ -57,6 +59,7 @@ function run(found: string, fail = 'false'): Promise<number | null> {
     GITHUB_REPOSITORY: 'somebody/list',
     GITHUB_EVENT_PATH: join(home, 'event.json'),
     GITHUB_OUTPUT: join(home, 'output'),
+    ...more,
   };
   const child = spawn(process.execPath, [script], { cwd: home, env, stdio: 'ignore' });
   return new Promise((resolve) => child.once('exit', resolve));
@@ -72,7 +75,30 @@ it('comments once on a pull request with what it changes, and brings the comment
   expect(await run('nothing new found, 2 mended')).toBe(0);
   expect(comments).toHaveLength(2);
   expect(comments[1]?.body).toContain('2 mended');
-  expect(readFileSync(join(home, 'output'), 'utf8')).toBe('findings=0\nfindings=2\nfindings=0\n');
+  expect(readFileSync(join(home, 'output'), 'utf8')).toBe(
+    [0, 2, 0].map((count) => `findings=${count}\ncomplete=true\n`).join(''),
+  );
+});
+
+it('passes when only some hosts did not answer, and says that the check is incomplete', async () => {
+  expect(await run('nothing new found (partly checked)', 'true')).toBe(0);
+  expect(readFileSync(join(home, 'output'), 'utf8')).toContain('complete=false');
+});
+
+it('fails when no host answered the real command', async () => {
+  const closed = await nastyServer();
+  await closed.close();
+  writeFileSync(join(home, 'README.md'), '# Papers\n\n- [Replicated logs](https://doi.org/10.1234/1)\n');
+  const env = {
+    ...Object.fromEntries(sourceNames.map((name) => [`STEMMA_${name.toUpperCase()}_URL`, closed.url])),
+    STEMMA: fileURLToPath(new URL('../../../dist/cli/main.js', import.meta.url)),
+    STEMMA_HOME: home,
+    STEMMA_OPENALEX_KEY: '',
+    GITHUB_EVENT_PATH: '',
+    GITHUB_STEP_SUMMARY: join(home, 'summary'),
+  };
+  expect(await run('', 'true', env)).toBe(1);
+  expect(readFileSync(join(home, 'summary'), 'utf8')).toMatch(/^### README.md: not checked \(no host answered\)/);
 });
 
 it('has an input for everything that the step reads', () => {
@@ -81,6 +107,6 @@ it('has an input for everything that the step reads', () => {
     runs: { steps: { id?: string; env?: Record<string, string> }[] };
   };
   const env = action.runs.steps.find(({ id }) => id === 'check')!.env!;
-  const used = Object.values(env).flatMap((value) => /inputs\.(\w+)/.exec(value)?.[1] ?? []);
+  const used = Object.values(env).flatMap((value) => /inputs\.([\w-]+)/.exec(value)?.[1] ?? []);
   expect(used.sort()).toEqual(Object.keys(action.inputs).sort());
 });
