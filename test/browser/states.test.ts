@@ -69,7 +69,7 @@ test('a paper on which nothing builds says so and offers the other way', async (
   const newest = papers.find(({ paper: { counts } }) => counts.citations === 0 && counts.references > 3)?.paper;
   expect(newest).toBeDefined();
   await open(page, `/?stemma=${encodeURIComponent(newest!.id)}`);
-  await expect(page.getByText('Nothing here builds on it')).toBeVisible();
+  await expect(page.getByText('No paper fetched so far builds on it')).toBeVisible();
   await picture(page, 'state-nothing-builds-on-it');
   expect(await violations(page)).toEqual([]);
   await page.getByRole('button', { name: 'Look both ways' }).click();

@@ -16,7 +16,7 @@ export type Candidate = ReviewItem['candidates'][number];
 export interface JobReport {
   readonly lists: readonly { readonly id: string; readonly title: string }[];
   readonly online: {
-    readonly missing: readonly { readonly source: string }[];
+    readonly missing: readonly { readonly source: string; readonly detail: string }[];
     /** Questions that were not sent: the server is offline on purpose. */
     readonly notAsked: number;
     readonly noNetwork: boolean;
@@ -26,6 +26,10 @@ export interface JobReport {
 export interface AddingApi {
   /** Sends a list; the server reads it in a job of its own. */
   add(list: NewList): Promise<RunningJob>;
+  /** Starts any other job by its route. */
+  start(path: string, body: object): Promise<RunningJob>;
+  /** Null when the server cannot tell. */
+  hasDemo(signal: AbortSignal): Promise<boolean | null>;
   /** Calls back with the whole job at each change until it is over; rejects when the server is gone. */
   watch(job: RunningJob, onChange: (job: RunningJob) => void): Promise<RunningJob>;
   /** Waits for its end; rejects unless it is done. */
@@ -50,6 +54,9 @@ export function createAddingApi(ask: typeof fetch = (...request) => fetch(...req
     add: (list) => post('/api/lists', list),
     watch: (job, onChange) => watch(job, onChange, page),
     finish,
+    start: post,
+    hasDemo: async (signal) =>
+      ((await (await send('/api/demo', { signal })).json()) as { present: boolean | null }).present,
     remove: async (list) =>
       finish(await (await send(`/api/lists/${encodeURIComponent(list)}?prune=true`, { method: 'DELETE' })).json()),
     stop: async (job) => {
@@ -86,7 +93,7 @@ function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: stri
     events.addEventListener('error', () => {
       // Otherwise the browser connects again by itself, and gets the whole job first.
       if (events.readyState !== EventSource.CLOSED) return;
-      reject(new ApiError('offline', 'The server stopped before the list was read.', 'It goes on at its next start.'));
+      reject(new ApiError('offline', 'The server stopped before the job was done.', 'It goes on at its next start.'));
     });
   });
 }

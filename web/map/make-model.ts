@@ -1,4 +1,6 @@
 /** From the answer to what the map draws: labels, colors and sizes are chosen here, places by the layouts. */
+
+import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { labelsOf } from '../../graph/model/paper-label.ts';
 import { shorten } from '../../graph/model/shorten.ts';
 import type { Paper } from '../api/client.ts';
@@ -27,6 +29,8 @@ const outlineBelow = 560;
 const areaOfPaper = 3200;
 /** A system is drawn as a paper with so many citations at least: a smaller square looks like a dot. */
 const leastOfSystem = 12;
+/** The number of citations at which a tree's marks stop growing. */
+const largestMark = 140;
 const longestLabel = 30;
 const outlineRow = 34;
 
@@ -37,6 +41,7 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
   const root = answer.papers.find(({ side }) => side === 'root');
   const rootSlot = root === undefined ? null : slotOf(root.paper);
   const kind = answer.kind === 'field' ? 'field' : size.width < outlineBelow ? 'outline' : 'stemma';
+  const weightOf = markWeights(answer.papers.map(({ paper }) => paper));
   const looks = new Map(
     answer.papers.map((each): [string, NodeLook] => [
       each.paper.id,
@@ -48,7 +53,7 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
         isRoot: each.side === 'root',
         isSystem: each.isSystem === true,
         isStub: each.paper.status === 'stub',
-        importance: each.paper.counts.citations,
+        importance: weightOf(each.paper),
       },
     ]),
   );
@@ -64,6 +69,17 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
     highlighted: answer.highlighted,
     laneNames: laneNames(clusters, slots),
   };
+}
+
+/**
+ * Worldwide counts span five orders of magnitude. A power maps them, in their order, into the range that marks can show.
+ * A paper without such a count weighs its citations in the graph.
+ */
+function markWeights(papers: readonly Paper[]): (paper: Paper) => number {
+  const highest = Math.max(largestMark, ...papers.map(({ counts }) => counts.worldwide ?? 0));
+  const power = Math.log(largestMark) / Math.log(highest);
+  return (paper) =>
+    paper.counts.worldwide === undefined ? paper.counts.citations : citationsWorldwide(paper) ** power;
 }
 
 /** The year, unless the label says it. */
@@ -91,7 +107,7 @@ function fieldScene(
       id: paper.id,
       year: paper.year,
       cluster: laneOf.get(paper.id)!,
-      citations: paper.counts.citations,
+      citations: looks.get(paper.id)!.importance,
       labelWidth: measure(looks.get(paper.id)!.label) + 2,
     };
   });
@@ -107,7 +123,7 @@ function fieldScene(
 /** On a narrow stage the most cited papers alone: all would be dots without names. */
 function fitting(papers: Answer['papers'], { width, height }: StageSize): Answer['papers'] {
   if (width >= outlineBelow) return papers;
-  const ranked = [...papers].sort((a, b) => b.paper.counts.citations - a.paper.counts.citations);
+  const ranked = [...papers].sort((a, b) => citationsWorldwide(b.paper) - citationsWorldwide(a.paper));
   return ranked.slice(0, Math.round((width * height) / areaOfPaper));
 }
 
@@ -120,7 +136,7 @@ function treeScene(
   const measure = measureIn(fontOf(treeFontSize, true));
   const rootYear = answer.papers.find(({ side }) => side === 'root')?.paper.year ?? null;
   const inputs = answer.papers.map(({ paper, side, parent, isSystem }): StemmaInput => {
-    const { label, suffix } = looks.get(paper.id)!;
+    const { label, suffix, importance } = looks.get(paper.id)!;
     return {
       id: paper.id,
       // Some systems took an idea up years after they began.
@@ -128,7 +144,7 @@ function treeScene(
       side: side === 'newer' || side === 'older' ? side : 'root',
       parent,
       group: looks.get(paper.id)!.slot,
-      citations: isSystem === true ? Math.max(paper.counts.citations, leastOfSystem) : paper.counts.citations,
+      citations: isSystem === true ? Math.max(importance, leastOfSystem) : importance,
       labelWidth: measure(suffix === '' ? label : `${label} ${suffix}`) + 2,
     };
   });

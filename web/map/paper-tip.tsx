@@ -1,6 +1,8 @@
 /** What is said of the paper under the pointer or the keyboard's cursor, beside it. */
 import type { ComponentChildren } from 'preact';
+import { summaryInWords } from '../../graph/model/summary.ts';
 import type { Paper } from '../api/client.ts';
+import { count } from '../panels/paper-words.ts';
 
 export interface TipPlace {
   readonly x: number;
@@ -22,12 +24,13 @@ export function PaperTip({
   readonly why: string | null;
   readonly place: TipPlace;
 }) {
+  const said = why ?? summaryInWords(paper);
   return (
     <Tip place={place}>
       <strong dir="auto">{paper.title}</strong>
       <span dir="auto">{authorsOf(paper)}</span>
       <span class="muted">{factsOf(paper, subject)}</span>
-      {why !== null && <span dir="auto">{why}</span>}
+      {said !== undefined && <span dir="auto">{said}</span>}
     </Tip>
   );
 }
@@ -64,6 +67,7 @@ function factsOf({ year, venue, counts, status }: Paper, subject: string | null)
   const facts = [
     year === null ? 'no year known' : String(year),
     venue,
+    counts.worldwide === undefined ? null : `${count(counts.worldwide, 'citation')} worldwide`,
     `cited ${counts.citations} · builds on ${counts.references} here`,
     status === 'stub' ? 'known only from citations' : null,
     subject,

@@ -18,7 +18,7 @@ export function EmptyGraph() {
   return (
     <div class="stage-message">
       <p>
-        <strong>No papers yet.</strong> Add a reading list here, or run <code>stemma start</code> for the bundled one.
+        <strong>No papers yet.</strong> Start from one paper (a DOI, URL, PMID or title), or from a reading list.
       </p>
       <button type="button" class="button is-main" onClick={() => actions.openAdding()}>
         Add papers

@@ -59,9 +59,21 @@ export function groupsOf({ given, job, read, rejected }: AddedList): LineGroups 
 }
 
 /** Lines that were sent now: a list that grows has others too. */
-export function ownLines({ text, adds }: NewList, lines: readonly AddedLine[]): readonly AddedLine[] {
+export function ownLines({ url, text = url, adds }: NewList, lines: readonly AddedLine[]): readonly AddedLine[] {
   if (adds !== true || text === undefined) return lines;
-  return lines.filter((line) => text.includes(line.text.replace(/…$/, '')));
+  const own = lines.filter((line) => text.includes(line.text.replace(/…$/, '')));
+  // The URL of a list has that list's lines.
+  return url !== undefined && !own.some((line) => line.text.startsWith('http')) ? lines : own;
+}
+
+/** The id of a paper that was added by itself and has a tree to show; null when there is more to tell. */
+export function singlePaper(list: AddedList | undefined): string | null {
+  if (list?.given.adds !== true) return null;
+  const { found, open, missing } = groupsOf(list);
+  const [only] = found;
+  if (only === undefined || found.length + open.length + missing.length > 1) return null;
+  const { id, counts } = only.paper;
+  return counts.citations + counts.references > 0 ? id : null;
 }
 
 export function withReview(items: readonly ReviewItem[]): ReadonlyMap<string, readonly Candidate[]> {

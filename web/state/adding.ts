@@ -4,7 +4,7 @@ import type { AddingApi, Decision, JobReport, NewList, RunningJob } from '../api
 import type { ListWithEntries } from '../api/client.ts';
 import { ApiError } from '../api/request.ts';
 import { keepToken } from '../api/token.ts';
-import { type AddedList, groupsOf, withReview } from './added-lines.ts';
+import { type AddedList, groupsOf, singlePaper, withReview } from './added-lines.ts';
 
 export interface Adding {
   readonly lists: ReadonlySignal<readonly AddedList[]>;
@@ -28,8 +28,8 @@ export interface Adding {
 interface Tools {
   readonly api: AddingApi;
   readonly list: (id: string) => Promise<ListWithEntries>;
-  /** Brings the picture up to date; with the id of the list when it is one. */
-  readonly onShow: (list: string | null) => void;
+  /** Brings the picture up to date; with the id of the list when it is one, and of the paper that was added alone. */
+  readonly onShow: (list: string | null, paper: string | null) => void;
 }
 
 export function createAdding({ api, list, onShow }: Tools): Adding {
@@ -91,7 +91,7 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
     if (!isBehind.peek()) return;
     isBehind.value = false;
     const read = lists.peek().flatMap((each) => each.read ?? []);
-    onShow(read.length === 1 ? read[0]!.id : null);
+    onShow(read.length === 1 ? read[0]!.id : null, singlePaper(lists.peek().at(-1)));
   }
 
   async function decide(id: string, decision: Decision) {

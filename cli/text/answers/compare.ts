@@ -1,5 +1,6 @@
 /** Two papers, topics or systems beside each other. */
 import { type Comparison, describePaper, onlyBeside, restsOn } from '../../../graph/index.ts';
+import { summaryInWords } from '../../../graph/model/summary.ts';
 
 export function comparisonInWords(answer: Comparison): string {
   const { of, and, says, between, papers, totals, systems, toRead } = answer;
@@ -18,7 +19,10 @@ export function comparisonInWords(answer: Comparison): string {
   ];
   return [
     ...(says === '' ? [] : [says, '']),
-    ...papers.flatMap((paper) => [describePaper(paper), ...(paper.adds === undefined ? [] : [`    ${paper.adds}`])]),
+    ...papers.flatMap((paper) => [
+      describePaper(paper),
+      ...(paper.adds === undefined ? [] : [`    ${summaryInWords(paper)}`]),
+    ]),
     ...between.map((step) => (step.takes === null ? step.says : `${step.says}: ${step.takes}`)),
     ...parts.flatMap(([title, found, total]) => {
       const more = total > found.length ? [`  and ${total - found.length} more`] : [];

@@ -2,8 +2,9 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Adding } from '../../state/adding.ts';
+import { useExplorer } from '../../state/context.ts';
 import { droppedFiles } from './dropped-files.ts';
-import { fileList, givenList, needsName, proposedName } from './given-lists.ts';
+import { fileList, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
 
 interface Props {
   readonly adding: Adding;
@@ -11,11 +12,17 @@ interface Props {
 }
 
 export function AddingForm({ adding, text }: Props) {
+  const { actions } = useExplorer();
   const pasted = useSignal(text);
   const name = useSignal('');
   const failure = useSignal<string | null>(null);
   useEffect(() => {
-    if (text !== '') pasted.value = text;
+    if (text === '') return;
+    pasted.value = text;
+    if (!namesOnePaper(text)) return;
+    submit();
+    // Clears the text, so that opening the form again does not send it again.
+    actions.openAdding();
   }, [text]);
   const proposed = needsName(pasted.value) ? proposedName(pasted.value, new Date()) : '';
 

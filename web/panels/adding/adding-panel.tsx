@@ -7,7 +7,9 @@ import { type Adding, createAdding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Explorer } from '../../state/explorer.ts';
 import { listOf } from '../../views/list/question.ts';
+import { stemmaOf } from '../../views/stemma/question.ts';
 import { count } from '../paper-words.ts';
+import { TokenForm } from '../token-form.tsx';
 import { AddedListView } from './added-list.tsx';
 import { AddingForm } from './adding-form.tsx';
 import { droppedFiles } from './dropped-files.ts';
@@ -20,8 +22,9 @@ function addingOf({ api, actions }: Explorer): Adding {
   store ??= createAdding({
     api: createAddingApi(),
     list: (id) => api.list(id),
-    onShow: (list) => {
-      if (list !== null) {
+    onShow: (list, paper) => {
+      if (paper !== null) actions.ask(stemmaOf([paper], { way: 'both' }));
+      else if (list !== null) {
         actions.ask(listOf({ readingList: list }));
         // What was added stays beside the picture until it is closed.
         actions.openAdding();
@@ -70,7 +73,7 @@ export function AddingPanel() {
       <h2 id="adding-title" ref={heading} tabIndex={-1}>
         {headingOf(lists)}
       </h2>
-      {adding.tokenAsked.value !== null && <TokenForm adding={adding} why={adding.tokenAsked.value} />}
+      {adding.tokenAsked.value !== null && <TokenForm onToken={adding.giveToken} why={adding.tokenAsked.value} />}
       {lists.length === 0 || isGiving.value ? (
         <AddingForm adding={adding} text={text} />
       ) : (
@@ -116,32 +119,4 @@ function headingOf(lists: readonly AddedList[]): string {
   );
   if (lines === 0) return isDone ? 'Added nothing' : 'Adding papers';
   return `${isDone ? 'Added' : 'Adding'} ${count(lines, 'line')}`;
-}
-
-/** Asked for once: this browser keeps it. */
-function TokenForm({ adding, why }: { readonly adding: Adding; readonly why: string }) {
-  const token = useSignal('');
-  return (
-    <form
-      class="adding-token card"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (token.value.trim() !== '') adding.giveToken(token.value.trim());
-      }}
-    >
-      <label for="adding-token">{why} It is the value of STEMMA_TOKEN; this browser keeps it.</label>
-      <input
-        id="adding-token"
-        type="password"
-        autocomplete="off"
-        value={token.value}
-        onInput={(event) => {
-          token.value = event.currentTarget.value;
-        }}
-      />
-      <button type="submit" class="button is-main">
-        Go on
-      </button>
-    </form>
-  );
 }

@@ -1,4 +1,6 @@
 /** From what a person pasted or dropped to the lists that are sent. */
+
+import { parsePaperIdentifier } from '../../../graph/model/identifiers.ts';
 import type { NewList } from '../../api/adding-client.ts';
 
 /** The list to which papers come that are added one by one. */
@@ -13,7 +15,13 @@ export function givenList(pasted: string, name: string): NewList {
   const text = pasted.trim();
   // The server knows the addresses of papers from those of lists, which keep their own name.
   if (/^https?:\/\/\S+$/i.test(text)) return { name: ownList, url: text, adds: true };
+  if (/^\d+$/.test(text)) return { name: ownList, text: parsePaperIdentifier(text) ?? text, adds: true };
   return isFew(text) ? { name: ownList, text, adds: true } : { name, text };
+}
+
+/** An identifier leaves nothing to check before it is looked up. A bare number may be a year. */
+export function namesOnePaper(text: string): boolean {
+  return !/^\d{1,6}$/.test(text) && parsePaperIdentifier(text) !== null;
 }
 
 /** Whether the text will be a list of its own, and so needs a name. */

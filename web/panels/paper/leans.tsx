@@ -1,7 +1,9 @@
 /** On whom the paper leans most and who leans most on it, each with what it takes; the rest is one question away. */
+import type { ComponentChildren } from 'preact';
 import type { Neighbour, PaperDetails } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { stemmaOf } from '../../views/stemma/question.ts';
+import { FetchCiters, FetchReferences } from '../growing/fetch-more.tsx';
 import { calledName, referencesKnown, saidBy } from '../paper-words.ts';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
 
@@ -13,7 +15,7 @@ export function Leans({ details }: { readonly details: PaperDetails }) {
         title="What it builds on"
         line="older"
         count={details.counts.references}
-        none={`${referencesKnown(details)}.`}
+        coverage={<FetchReferences paper={details} known={`${referencesKnown(details)}.`} />}
         papers={leans.value?.references ?? []}
         question={stemmaOf([details.id], { way: 'up' })}
       />
@@ -21,7 +23,7 @@ export function Leans({ details }: { readonly details: PaperDetails }) {
         title="What builds on it"
         line="newer"
         count={details.counts.citations}
-        none="No paper of this graph cites it."
+        coverage={<FetchCiters paper={details} />}
         papers={leans.value?.citations ?? []}
         question={stemmaOf([details.id])}
       />
@@ -34,13 +36,12 @@ interface OneWayProps {
   /** How the picture draws the lines to these papers. */
   readonly line: 'older' | 'newer';
   readonly count: number;
-  /** Said when there are none. */
-  readonly none: string;
+  readonly coverage: ComponentChildren;
   readonly papers: readonly Neighbour[];
   readonly question: ReturnType<typeof stemmaOf>;
 }
 
-function OneWay({ title, line, count, none, papers, question }: OneWayProps) {
+function OneWay({ title, line, count, coverage, papers, question }: OneWayProps) {
   const { actions } = useExplorer();
   return (
     <section>
@@ -58,7 +59,7 @@ function OneWay({ title, line, count, none, papers, question }: OneWayProps) {
           </button>
         )}
       </h3>
-      {count === 0 && <p class="muted">{none}</p>}
+      {coverage}
       <ul>
         {papers.map((paper) => (
           <Lean key={paper.id} paper={paper} />

@@ -1,4 +1,6 @@
 /** The orders in which a reader may want the papers of a family tree. Pure. */
+
+import { citationsWorldwide } from '../../../graph/model/coverage.ts';
 import type { AnswerPaper } from '../../state/answer.ts';
 
 export const listOrders = ['most cited first', 'oldest first', 'newest first'] as const;
@@ -7,7 +9,7 @@ export type ListOrder = (typeof listOrders)[number];
 /** Papers without a year come last in every order by years; ties go by citations, then by id. */
 export function ordered(papers: readonly AnswerPaper[], order: ListOrder): AnswerPaper[] {
   const byCitations = ({ paper: a }: AnswerPaper, { paper: b }: AnswerPaper) =>
-    b.counts.citations - a.counts.citations || (a.id < b.id ? -1 : 1);
+    citationsWorldwide(b) - citationsWorldwide(a) || (a.id < b.id ? -1 : 1);
   if (order === 'most cited first') return [...papers].sort(byCitations);
   const place = ({ paper: { year } }: AnswerPaper) => {
     if (year === null) return Number.MAX_SAFE_INTEGER;

@@ -5,6 +5,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { useExplorer } from '../../state/context.ts';
+import { namesOnePaper } from '../adding/given-lists.ts';
 import { takesText } from '../takes-text.ts';
 import { useLoaded } from '../use-loaded.ts';
 import { SuggestionList } from './suggestion-list.tsx';
@@ -68,9 +69,19 @@ export function SearchBox() {
     else if (suggestion.is === 'offer') actions.ask(suggestion.offer.question);
     else actions.askSaid(suggestion.asked);
   };
+  const add = () => {
+    close();
+    actions.openAdding(text.peek());
+    typed.value = '';
+    text.value = '';
+  };
+  /** Enter adds what can only be one paper. Other text may be a typing mistake, and waits for "Add it". */
+  const isNewPaper =
+    isCurrent && value.nothing === 'not-here' && (namesOnePaper(value.asked) || /^https?:\/\/\S+$/.test(value.asked));
   useEffect(() => {
     const first = marked === null ? undefined : suggestions[marked];
     if (isWaiting.value && isCurrent && first !== undefined) choose(first);
+    else if (isWaiting.value && isNewPaper) add();
   }, [isWaiting.value, isCurrent]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape') {
@@ -80,6 +91,7 @@ export function SearchBox() {
       const suggestion = marked === null ? undefined : suggestions[marked];
       // What the reader went to with the arrows is meant as it stands there.
       if (suggestion !== undefined && (isCurrent || at.value !== null)) choose(suggestion);
+      else if (isNewPaper) add();
       else isWaiting.value = !isCurrent;
     } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
       isOpen.value = true;
@@ -124,10 +136,7 @@ export function SearchBox() {
         isLoading={status === 'loading' && value === null}
         failure={status === 'failed' ? (error?.message ?? null) : null}
         choose={choose}
-        add={() => {
-          close();
-          actions.openAdding(text.peek());
-        }}
+        add={add}
         again={again}
       />
     </search>

@@ -61,7 +61,7 @@ function Foot({ suggestions, text, isLoading, failure, add, again }: Omit<Props,
           Try again
         </button>
       )}
-      {failure === null && nothing !== 'not-understood' && (
+      {failure === null && (
         <button type="button" class="link-button" onClick={add}>
           {nothing === 'not-here' ? 'Add it' : 'Not here? Add a paper'}
         </button>

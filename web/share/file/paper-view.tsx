@@ -1,6 +1,7 @@
 /** One paper of a shared file: what it added, where to read it, what it takes from whom and who takes what from it. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
+import { summaryInWords } from '../../../graph/model/summary.ts';
 import { calledName, factsLine, identifierLinks, webAddress } from '../../panels/paper-words.ts';
 import { type Evidence, evidenceWords, relativesOf, takesWords } from './evidence-words.ts';
 
@@ -37,7 +38,7 @@ export function PaperView({ contents: { graph }, paper, isSelected, onSelect, on
       <p class="muted" dir="auto">
         {factsLine(paper)}
       </p>
-      {paper.adds !== undefined && <p dir="auto">{paper.adds}</p>}
+      {paper.adds !== undefined && <p dir="auto">{summaryInWords(paper)}</p>}
       <ul>
         {links.map(({ label, text, href }) => (
           <li key={href}>

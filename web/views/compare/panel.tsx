@@ -1,5 +1,6 @@
 /** What to read first of two papers, the two side by side, and the way to all papers of each group. */
 import { labelsOf } from '../../../graph/model/paper-label.ts';
+import { summaryInWords } from '../../../graph/model/summary.ts';
 import type { Comparison } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
@@ -166,7 +167,7 @@ function WholePart({ question, answer, part }: ComparedProps & { readonly part: 
           ))}
         </ul>
       )}
-      <PaperList papers={answer[part].map((paper) => ({ paper, says: paper.adds ?? null }))} label={title} />
+      <PaperList papers={answer[part].map((paper) => ({ paper, says: summaryInWords(paper) ?? null }))} label={title} />
     </>
   );
 }

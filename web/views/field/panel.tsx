@@ -2,6 +2,7 @@
 
 import { labelOf } from '../../../graph/model/paper-label.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
+import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { count } from '../../panels/paper-words.ts';
 import type { Answer } from '../../state/answer.ts';
@@ -55,6 +56,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
           </button>
         ))}
       </p>
+      <FieldJobs />
     </>
   );
 }

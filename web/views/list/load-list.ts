@@ -1,4 +1,7 @@
 /** Where the papers of a list come from: one shape for subjects, reading lists and answers to questions in words. */
+
+import { citationsWorldwide } from '../../../graph/model/coverage.ts';
+import { summaryInWords } from '../../../graph/model/summary.ts';
 import type { Answered, Api, Cluster, ComparedLists, ListWithEntries, Paper, SystemsAnswer } from '../../api/client.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
@@ -40,7 +43,7 @@ const nothingElse = { systems: [], system: null, readingList: null, topic: null 
 export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Promise<PaperGroups> {
   if (of === 'everything') {
     const { papers, truncated } = await api.field(mostPapers, abort);
-    const all = papers.map(({ paper }) => paper).sort((a, b) => b.counts.citations - a.counts.citations);
+    const all = papers.map(({ paper }) => paper).sort((a, b) => citationsWorldwide(b) - citationsWorldwide(a));
     return { name: 'All papers', groups: [group(all)], ...nothingElse, total: truncated?.total };
   }
   if (of === 'read') {
@@ -90,7 +93,7 @@ function keyPapersFirst({ keyPapers, members, recorded }: Cluster): string[] {
 }
 
 function group(papers: readonly Paper[], title: string | null = null): PaperGroup {
-  return { title, papers: papers.map((paper) => ({ paper, says: paper.adds ?? null })) };
+  return { title, papers: papers.map((paper) => ({ paper, says: summaryInWords(paper) ?? null })) };
 }
 
 /** Answers have several shapes; each names its papers in its own way. */

@@ -1,6 +1,7 @@
 /** The ways from one paper to another: the chosen one paper by paper, the others by name. */
 import { useEffect } from 'preact/hooks';
 import { labelOf, labelsOf } from '../../../graph/model/paper-label.ts';
+import { summaryInWords } from '../../../graph/model/summary.ts';
 import type { Paper, PathsAnswer } from '../../api/client.ts';
 import { usePaperColor } from '../../drawing/paper-color.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
@@ -135,14 +136,14 @@ function WayPaper({ paper, name }: { readonly paper: Paper; readonly name: strin
       <button type="button" class="paper-button" dir="auto" onClick={() => actions.openPaper(paper.id)}>
         <b>{name}</b> <span class="muted">{paper.year}</span>
       </button>
-      {paper.adds !== undefined && <p dir="auto">{paper.adds}.</p>}
+      {paper.adds !== undefined && <p dir="auto">{summaryInWords(paper)}</p>}
     </li>
   );
 }
 
 /** Without a chain of citations, what joins the two whatever the direction. */
 function NoWay({ answer: { connectors } }: { readonly answer: PathsAnswer }) {
-  const joining = connectors.map(({ paper }) => ({ paper, says: paper.adds ?? null }));
+  const joining = connectors.map(({ paper }) => ({ paper, says: summaryInWords(paper) ?? null }));
   return (
     <>
       <p>No chain of citations leads from one to the other.</p>

@@ -1,6 +1,7 @@
 /** The question of a family tree with its parts, and its papers as a list, each with its reason. */
 import { type Signal, useSignal } from '@preact/signals';
 import { Choice } from '../../panels/choice.tsx';
+import { FetchCiters, FetchReferences } from '../../panels/growing/fetch-more.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { answerSize, leftOutAsPassing, partLookedAt, provisional } from '../../panels/papers/answer-words.ts';
 import { type ListOrder, listOrders, ordered } from '../../panels/papers/list-order.ts';
@@ -39,6 +40,7 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
       <WayBack />
       <Heading>{stemmaKind.title(question, answer)}</Heading>
       <StemmaControls question={question} />
+      <Coverage question={question} answer={answer} />
       <Size answer={answer} order={order} />
       {here.length > 1 && tab !== undefined && (
         <Tabs
@@ -54,6 +56,18 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
         />
       )}
       {tab === undefined ? <Nothing question={question} /> : <PaperList papers={papers} label={tabNames[tab]} />}
+    </>
+  );
+}
+
+/** What the graph holds around the root, in the directions asked. A topic's papers each say so in their own panel. */
+function Coverage({ question: { way }, answer }: Shown<StemmaQuestion, Answer>) {
+  const [root, second] = answer.papers.filter(({ side }) => side === 'root');
+  if (root === undefined || second !== undefined) return null;
+  return (
+    <>
+      {way !== 'up' && <FetchCiters paper={root.paper} />}
+      {way !== 'down' && <FetchReferences paper={root.paper} />}
     </>
   );
 }
@@ -89,7 +103,7 @@ function Nothing({ question }: { readonly question: StemmaQuestion }) {
   return (
     <>
       <p>
-        {way === 'up' ? 'Nothing that it builds on is known here' : 'Nothing here builds on it'}
+        {way === 'up' ? 'Nothing that it builds on is known here' : 'No paper fetched so far builds on it'}
         {hasYears ? ' in these years.' : '.'}
       </p>
       <p class="button-row">

@@ -117,7 +117,7 @@ function fromAsked({ question }: SaidQuestion): StemmaQuestion | null {
 function preview(id: string, counts: Paper['counts'], side: 'references' | 'citations') {
   return async (api: Api, abort: AbortSignal): Promise<string> => {
     const count = counts[side];
-    if (count === 0) return 'none known here';
+    if (count === 0) return 'none fetched so far';
     const names = (await api.leans(id, namedInPreview, abort))[side].map(labelOf);
     return `${count} ${count === 1 ? 'paper' : 'papers'}: ${names.join(', ')}${names.length < count ? ' …' : ''}`;
   };
