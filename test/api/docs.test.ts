@@ -25,6 +25,7 @@ describe('the reference of routes', () => {
     const { key } = stores.library.lists.entries('distributed-systems')[0]!;
     const paxos = { text: 'Paxos', kind: 'paper', papers: [parliament] };
     const bodies: Readonly<Record<string, object>> = {
+      'POST /api/papers/{id}/expand': { citations: 20 },
       'POST /api/ask': { question: { ask: 'descendants', of: paxos } },
       'POST /api/workspaces': { name: 'crispr' },
       'POST /api/workspaces/{workspace}/rename': { name: 'gene-editing' },

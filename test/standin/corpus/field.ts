@@ -19,7 +19,10 @@ export function readWorks(...folders: string[]) {
   return [...works.values()];
 }
 
-/** OpenAlex serves each work as given, without references that leave the set; the other services derive theirs. */
+/**
+ * OpenAlex serves each work as given, without references that leave the set; the other services derive theirs.
+ * A work may have `contexts`: citing sentences by the cited work's id.
+ */
 export function fieldCorpus(works): Corpus {
   const places = new Map<string, number>(works.map(({ id }, index) => [id, index]));
   const entries = works.map(entryOf);
@@ -30,7 +33,11 @@ export function fieldCorpus(works): Corpus {
       return {
         ...paper,
         ids: { ...paper.ids, openalex: work.id.split('/').at(-1) },
-        references: cited.map((place) => ({ ...entries[place], cited: place })),
+        references: cited.map((place) => ({
+          ...entries[place],
+          cited: place,
+          contexts: work.contexts?.[works[place].id],
+        })),
         full: true,
         work,
       };
@@ -45,6 +52,7 @@ function entryOf(work) {
     year: work.publication_year ?? null,
     venue: work.primary_location?.source?.display_name ?? null,
     type: work.type === 'book' ? 'book' : 'article-journal',
+    filing: work.ids?.pmid ? { pmid: work.ids.pmid.split('/').at(-1) } : {},
     ...(work.doi ? { doi: work.doi.replace('https://doi.org/', '') } : {}),
   };
 }
