@@ -28,6 +28,9 @@ export const years = {
   to: wholeNumber(0, 9999).exactOptional().describe('Last year shown; does not stop the walk'),
 };
 
+/** Papers that a request may name for a plan. */
+export const maxIncluded = 50;
+
 export const studyTime = {
   weeks: wholeNumber(1, 999).exactOptional().describe('How many weeks there are'),
   hours: z

@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
-import { paperLimit, steps, studyTime, years } from './parameters.ts';
+import { maxIncluded, paperLimit, steps, studyTime, years } from './parameters.ts';
 import { type Subject, subject } from './study.ts';
 
 /** What narrows the papers of an answer. */
@@ -27,6 +27,7 @@ export const question = z
       ask: z.literal('plan'),
       of: subject,
       ...studyTime,
+      include: z.array(subject).max(maxIncluded).exactOptional().describe('Papers that the plan must contain'),
     }),
     z.strictObject({
       ask: z.enum(['path', 'compare']),

@@ -31,6 +31,16 @@ const descent = {
   takes: z.string().nullable().describe('What it takes from that paper, or else what speaks for it'),
 };
 
+const material = z.strictObject({
+  text: z.string(),
+  url: z.string(),
+  kind: entryKind,
+  hours: z.number().describe('An estimate from its kind'),
+  week: z.int().min(1).exactOptional().describe('Its place in `weeks`, from 1'),
+});
+
+export type Material = Answer<typeof material>;
+
 export const plan = z
   .strictObject({
     goal: subject,
@@ -39,6 +49,10 @@ export const plan = z
       .array(
         z.strictObject({
           title: z.string(),
+          materials: z
+            .array(material)
+            .exactOptional()
+            .describe('Talks and articles of the reading list, to take before the papers; they count in all hours'),
           papers: z.array(
             z.strictObject({
               paper,
@@ -46,6 +60,7 @@ export const plan = z
               why: z.string().describe('What it added, and what the goal takes from it'),
               needs: z.array(z.string()).describe('Papers of the plan that it builds on'),
               ...descent,
+              listed: z.boolean().describe('Whether a reading list names it'),
               companions: z
                 .array(z.strictObject({ url: z.string(), text: z.string(), kind: entryKind }))
                 .describe('From the reading lists: an easier article, a talk'),

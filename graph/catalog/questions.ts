@@ -14,7 +14,16 @@ import {
 import { clusters } from '../answers/clusters.ts';
 import { authors, comparison, systems } from '../answers/comparison.ts';
 import { lineage, stemma } from '../answers/lineage.ts';
-import { paperIds, paperLimit, steps, studyTime, subjectName, wholeNumber, years } from '../answers/parameters.ts';
+import {
+  maxIncluded,
+  paperIds,
+  paperLimit,
+  steps,
+  studyTime,
+  subjectName,
+  wholeNumber,
+  years,
+} from '../answers/parameters.ts';
 import { mainPath, paths } from '../answers/paths.ts';
 import { prerequisites, similar } from '../answers/reading.ts';
 import { plan, type Subject } from '../answers/study.ts';
@@ -95,17 +104,25 @@ const definitions = {
     command: { arguments: ['of'], examples: ['Raft', 'consensus'] },
   }),
   plan: defineQuestion({
-    summary: 'What to read to understand a paper or topic, in stages and weeks, with hours and reasons',
-    parameters: { of: subjectName, ...studyTime },
+    summary: 'What to read to understand a paper, a topic or a whole list, in stages and weeks, with hours and reasons',
+    parameters: {
+      of: subjectName,
+      ...studyTime,
+      include: z.array(subjectName).max(maxIncluded).default([]).describe('Papers that the plan must contain'),
+    },
     answer: plan,
-    handle: async (input, { engine, subject, signal }) =>
-      engine.plan({ ...input, of: await subject(input.of) }, signal),
-    say: (input, of) => sayQuestion({ ...input, ask: 'plan', of }),
+    handle: async ({ of, include, ...input }, { engine, subject, signal }) =>
+      engine.plan(
+        { ...input, of: await subject(of), include: await Promise.all(include.map((name) => subject(name))) },
+        signal,
+      ),
+    say: (input, of, ...include) => sayQuestion({ ...input, ask: 'plan', of, include }),
     http: '/api/plan?of=Raft&weeks=4&hours=5',
     command: {
       arguments: ['of'],
       examples: [
         'Raft --weeks 4 --hours 5',
+        '"my list" --weeks 12 --include Raft',
         'consensus --known read.txt',
         'Raft --weeks 4 --format ics > raft.ics',
         'Raft --format obsidian --output ~/vault/Raft',

@@ -117,7 +117,7 @@ export function openEngine({
     understand: async (text, options, signal) => understand(text, await namesOfGraph(signal), options),
     plan: (query, signal) =>
       holder.consistently(
-        aroundNeed(store, [query.of], ['stages', 'basis', 'left']),
+        aroundNeed(store, [query.of, ...(query.include ?? [])], ['stages', 'basis', 'left']),
         async (loaded) =>
           planFor(store, loaded, query, { systems: await systemsIn(loaded), questions: topicQuestions }),
         signal,

@@ -2,9 +2,8 @@
  * A study plan as a calendar (RFC 5545). Each paper is one entry over the days that its share of the week's hours takes; it blocks
  * no time, because nobody knows at which hour the reader reads.
  */
-import { describePaper, type Plan } from '../index.ts';
-
-type PlannedPaper = Plan['stages'][number]['papers'][number];
+import type { Plan } from '../index.ts';
+import { type PlanRow, planRows } from './plan-rows.ts';
 
 const daysOfWeek = 7;
 /** Octets of a line, without its break. */
@@ -12,12 +11,15 @@ const longestLine = 75;
 
 /** Begins on the next Monday, or today if this is one. A plan without weeks gives one paper a week. */
 export function planCalendar(plan: Plan, now: Date): string {
-  const planned = new Map(plan.stages.flatMap(({ papers }) => papers.map((each) => [each.paper.id, each] as const)));
-  const weeks = plan.weeks.length > 0 ? plan.weeks : [...planned.keys()].map((id) => ({ papers: [id] }));
+  const rows = plan.stages.flatMap((stage) => planRows(stage, plan.weeks));
+  const weeks =
+    plan.weeks.length > 0
+      ? plan.weeks.map((_, at) => rows.filter(({ week }) => week === at + 1))
+      : rows.map((row) => [row]);
   const monday = now.getDate() + ((8 - now.getDay()) % daysOfWeek);
   const dateOf = (day: number) => icsDate(new Date(now.getFullYear(), now.getMonth(), monday + day));
-  const entries = weeks.flatMap(({ papers }, week) =>
-    daysFor(papers.map((id) => planned.get(id)!)).map(({ paper, from, to }) =>
+  const entries = weeks.flatMap((own, week) =>
+    daysFor(own).map(({ paper, from, to }) =>
       entry(plan, paper, [dateOf(daysOfWeek * week + from), dateOf(daysOfWeek * week + to)], now),
     ),
   );
@@ -33,7 +35,7 @@ export function planCalendar(plan: Plan, now: Date): string {
 }
 
 /** Each paper's first day in its week, and the first day after it. Of more than seven papers some share a day. */
-function daysFor(papers: readonly PlannedPaper[]): { paper: PlannedPaper; from: number; to: number }[] {
+function daysFor(papers: readonly PlanRow[]): { paper: PlanRow; from: number; to: number }[] {
   const all = papers.reduce((sum, { hours }) => sum + hours, 0);
   let before = 0;
   return papers.map((paper) => {
@@ -45,19 +47,19 @@ function daysFor(papers: readonly PlannedPaper[]): { paper: PlannedPaper; from: 
 
 function entry(
   { goal }: Plan,
-  { paper, hours, why }: PlannedPaper,
+  { paper, name, url, hours, why }: PlanRow,
   [start, end]: readonly [string, string],
   now: Date,
 ): string[] {
-  const address = paper.read?.find((url) => /^https?:\/\/[!-~]+$/i.test(url));
+  const address = (paper?.read ?? [url]).find((each = '') => /^https?:\/\/[!-~]+$/i.test(each));
   return [
     'BEGIN:VEVENT',
     // The same for the same paper and goal, so that a later export moves the entry instead of adding another.
-    `UID:${encodeURIComponent(`${paper.id} for ${goal.text}`)}@stemma`,
+    `UID:${encodeURIComponent(`${paper?.id ?? url} for ${goal.text}`)}@stemma`,
     `DTSTAMP:${now.toISOString().replace(/[-:]|\.\d+/g, '')}`,
     `DTSTART;VALUE=DATE:${start}`,
     `DTEND;VALUE=DATE:${end}`,
-    `SUMMARY:${escaped(`${describePaper(paper)}, ${Math.round(hours * 10) / 10} h`)}`,
+    `SUMMARY:${escaped(`${name}, ${hours} h`)}`,
     `DESCRIPTION:${escaped(address === undefined ? why : `${why}\n${address}`)}`,
     ...(address === undefined ? [] : [`URL:${address}`]),
     'TRANSP:TRANSPARENT',

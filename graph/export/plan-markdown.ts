@@ -3,8 +3,7 @@
 import { createRequire } from 'node:module';
 import type { List, ListItem, Paragraph, PhrasingContent, Root, RootContent } from 'mdast';
 import { describePaper, type Plan } from '../index.ts';
-
-type PlannedPaper = Plan['stages'][number]['papers'][number];
+import { type PlanRow, planRows, weekAndHours } from './plan-rows.ts';
 
 /** Escapes whatever titles and addresses have that Markdown would read as its own. */
 // The reader of lists requires these packages, which fails while an `import` of them is under way.
@@ -15,14 +14,13 @@ const { default: remarkStringify }: typeof import('remark-stringify') = load('re
 const printer = unified().use(remarkGfm).use(remarkStringify, { bullet: '-', listItemIndent: 'one' });
 
 export function planMarkdown({ goal, hours, stages, weeks, left }: Plan): string {
-  const weekOf = new Map(weeks.flatMap(({ papers }, at) => papers.map((id) => [id, at + 1] as const)));
   const children: RootContent[] = [
     { type: 'heading', depth: 1, children: [text(`${goal.text}: a reading plan`)] },
-    paragraph(`About ${inHours(hours)}${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`),
+    paragraph(`About ${hours} ${unitOf(hours)}${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`),
   ];
-  for (const { title, papers } of stages) {
-    children.push({ type: 'heading', depth: 2, children: [text(title)] });
-    children.push(list(papers.map((planned) => toItem(planned, weekOf.get(planned.paper.id)))));
+  for (const stage of stages) {
+    children.push({ type: 'heading', depth: 2, children: [text(stage.title)] });
+    children.push(list(planRows(stage, weeks).map(toItem)));
   }
   if (left.length > 0) {
     children.push({ type: 'heading', depth: 2, children: [text('No time for')] });
@@ -32,9 +30,9 @@ export function planMarkdown({ goal, hours, stages, weeks, left }: Plan): string
   return printer.stringify(root);
 }
 
-function toItem({ paper, hours, why, companions }: PlannedPaper, week: number | undefined): ListItem {
-  const when = `${week === undefined ? '' : `week ${week}, `}${inHours(hours)}`;
-  const first = item([linked(describePaper(paper), paper.read?.[0]), text(`, ${when}`)]);
+function toItem(row: PlanRow): ListItem {
+  const { name, url, hours, why, companions } = row;
+  const first = item([linked(name, url), text(`, ${weekAndHours(row)} ${unitOf(hours)}`)]);
   const also = companions.map((each) => item([text('also: '), linked(each.text, each.url)]));
   const more = also.length === 0 ? [] : [list(also)];
   return { ...first, checked: false, children: [...first.children, paragraph(why), ...more] };
@@ -61,7 +59,6 @@ function list(children: ListItem[]): List {
   return { type: 'list', ordered: false, spread: false, children };
 }
 
-function inHours(hours: number): string {
-  const rounded = Math.round(hours * 10) / 10;
-  return `${rounded} ${rounded === 1 ? 'hour' : 'hours'}`;
+function unitOf(hours: number): string {
+  return hours === 1 ? 'hour' : 'hours';
 }

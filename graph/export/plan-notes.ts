@@ -2,6 +2,7 @@
 import { labelOf, type Paper, type Plan } from '../index.ts';
 import { plainLine } from './latex.ts';
 import { escapeMarkdown } from './markdown.ts';
+import { planRows, weekAndHours } from './plan-rows.ts';
 
 type PlannedPaper = Plan['stages'][number]['papers'][number];
 
@@ -24,14 +25,13 @@ export function planNotes(plan: Plan): ReadonlyMap<string, string> {
 }
 
 function planNote({ goal, hours, stages, weeks, left }: Plan, link: (paper: Paper) => string): string {
-  const weekOf = new Map(weeks.flatMap(({ papers }, at) => papers.map((id) => [id, at + 1] as const)));
-  const tasks = stages.flatMap(({ title, papers }) => [
+  const tasks = stages.flatMap((stage) => [
     '',
-    `## ${text(title)}`,
+    `## ${text(stage.title)}`,
     '',
-    ...papers.flatMap(({ paper, hours: own, why }) => {
-      const week = weekOf.has(paper.id) ? `week ${weekOf.get(paper.id)}, ` : '';
-      return [`- [ ] ${link(paper)}, ${week}${rounded(own)} h`, `  ${text(why)}`];
+    ...planRows(stage, weeks).flatMap((row) => {
+      const name = row.paper === undefined ? `[${text(row.name)}](<${address(row.url!)}>)` : link(row.paper);
+      return [`- [ ] ${name}, ${weekAndHours(row)} h`, `  ${text(row.why)}`];
     }),
   ]);
   const unplanned = left.map(({ paper }) => `- ${text(paper.title)}${paper.year === null ? '' : `, ${paper.year}`}`);
@@ -39,7 +39,7 @@ function planNote({ goal, hours, stages, weeks, left }: Plan, link: (paper: Pape
     ...frontMatter({ tags: ['reading-plan'] }),
     `# ${text(goal.text)}: a reading plan`,
     '',
-    `About ${rounded(hours)} hours${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`,
+    `About ${hours} hours${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`,
     ...tasks,
     ...(unplanned.length === 0 ? [] : ['', '## No time for', '', ...unplanned]),
     '',
@@ -122,8 +122,4 @@ function text(value: string): string {
 
 function address(url: string): string {
   return url.replace(/[<>\s]/g, encodeURIComponent);
-}
-
-function rounded(hours: number): string {
-  return String(Math.round(hours * 10) / 10);
 }

@@ -59,3 +59,8 @@ export function treeCount({ query, papers, truncated, inPassing }: TreeCounts): 
   const all = (truncated?.total ?? papers.length) + inPassing;
   return `${tree}; ${inPassing} more ${isUp ? 'are cited' : 'cite these'} only in passing, ${all} in all`;
 }
+
+/** Says what a plan's row is that is no paper of the graph. */
+export function materialInWords(kind: string): string {
+  return `${kind === 'video' || kind === 'talk' ? 'A talk' : 'An article'} from the list; its length is an estimate.`;
+}

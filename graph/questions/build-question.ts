@@ -5,7 +5,7 @@ import type { Meaning } from './names.ts';
 import { type Ask, type Qualifiers, qualifiersOf } from './reading.ts';
 
 /** Qualifiers whose names are ids. */
-export type Resolved = Qualifiers;
+export type Resolved = Omit<Qualifiers, 'include'> & { readonly include?: readonly Subject[] };
 
 /** null: there is no such question, as between a paper and itself. */
 export function buildQuestion(ask: Ask, of: Meaning, and: Meaning | undefined, more: Resolved): Question | null {

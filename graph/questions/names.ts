@@ -12,6 +12,8 @@ export interface Meaning {
   readonly year: number | null;
   /** A topic that no paper names: what some words lead to. */
   readonly isFromWords?: true;
+  /** A whole reading list or the whole field, whose name may consist of common words. */
+  readonly isList?: true;
 }
 
 export type Lookup = (text: string) => Promise<readonly Meaning[]>;

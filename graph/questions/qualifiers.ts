@@ -133,6 +133,10 @@ const rows: readonly Row[] = [
     read: (_, { names }) => ({ known: listed(names[0]!) }),
   },
   {
+    words: '(?:and |that |which )?(?:with|including|includes?|covering|covers|containing) (NAME)',
+    read: (_, { names }) => ({ include: listed(names[0]!) }),
+  },
+  {
     words: '(?:that (?:were|was) )?(?:written |authored |published )?by (NAME)',
     read: (_, { names }) => ({ by: names[0]! }),
   },
@@ -153,14 +157,21 @@ export interface Qualified {
 }
 
 /** The question without its qualifiers; a second one of the same sort stays where it is. */
-export function takeQualifiers(words: readonly Word[], thisYear: number, options: { readonly by: boolean }): Qualified {
+export function takeQualifiers(
+  words: readonly Word[],
+  thisYear: number,
+  options: { readonly by: boolean; readonly include?: boolean },
+): Qualified {
   let rest = words;
   let qualifiers: Qualifiers = {};
   for (const { pattern, read } of compiled) {
     const found = find(pattern, rest);
     if (found === null) continue;
     const taken = read(found.groups, { names: [found.name], thisYear });
-    if (taken === null || Object.keys(taken).some((key) => key in qualifiers || (key === 'by' && !options.by)))
+    if (
+      taken === null ||
+      Object.keys(taken).some((key) => key in qualifiers || ((key === 'by' || key === 'include') && !options[key]))
+    )
       continue;
     qualifiers = { ...qualifiers, ...taken };
     rest = [...rest.slice(0, found.start), ...rest.slice(found.end)];

@@ -23,6 +23,7 @@ export function readQuestion(text: string, { thisYear }: ReadOptions): readonly 
     takeQualifiers(words, thisYear, { by: false }),
     takeQualifiers(words, thisYear, { by: true }),
     { words, qualifiers: {} },
+    takeQualifiers(words, thisYear, { by: false, include: true }),
   ];
   return distinct(distinct(divided).flatMap((each) => readingsOf(withoutWrapping(each.words), each.qualifiers)));
 }

@@ -17,6 +17,8 @@ export interface Qualifiers {
   readonly hours?: number;
   /** Names of papers that the reader knows, as typed. */
   readonly known?: readonly string[];
+  /** Names of papers that a plan must contain, as typed. */
+  readonly include?: readonly string[];
 }
 
 /** One way to understand a text. It holds when its names mean something. */
@@ -42,7 +44,7 @@ export const qualifiersOf: Readonly<Record<Ask, readonly (keyof Qualifiers)[]>> 
   prerequisites: narrowing,
   authors: narrowing,
   paper: narrowing,
-  plan: ['weeks', 'hours', 'known'],
+  plan: ['weeks', 'hours', 'known', 'include'],
   path: [],
   compare: [],
   subjects: [],

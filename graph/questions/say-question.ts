@@ -37,10 +37,11 @@ function aboutPapers(of: Subject): string {
   return of.kind === 'author' ? `What did ${name(of)} write` : `Which papers are about ${name(of)}`;
 }
 
-function time({ weeks, hours, known = [] }: Extract<Question, { ask: 'plan' }>): string {
+function time({ weeks, hours, known = [], include = [] }: Extract<Question, { ask: 'plan' }>): string {
   const parts = [
     weeks === undefined ? '' : ` in ${counted(weeks, 'week')}`,
     hours === undefined ? '' : `${weeks === undefined ? '' : ','} with ${counted(hours, 'hour')} a week`,
+    include.length === 0 ? '' : `, including ${include.map(name).join(' and ')}`,
     known.length === 0 ? '' : `, and I know ${known.map(quote).join(' and ')}`,
   ];
   return parts.join('');

@@ -32,7 +32,9 @@ export async function understand(text: string, names: Names, options: ReadOption
   const quick = remembered(async (name) => {
     const meanings = await names.named(name);
     // Many lists have a section "Papers".
-    return isAllGrammar(name) ? meanings.filter(({ subject }) => subject.kind !== 'section') : meanings;
+    return isAllGrammar(name)
+      ? meanings.filter(({ subject, isList }) => subject.kind !== 'section' || isList)
+      : meanings;
   });
   // Each word of "learning algorithms" occurs in questions. In quotes, it is a name all the same.
   const inQuotes = new Set(
@@ -161,25 +163,33 @@ function heavier(meaning: Meaning): Meaning {
 
 /** The qualifiers with their names looked up: none if one means nothing, several if "my list" may be several. */
 async function qualified(
-  { by, list, known, ...plain }: Reading['qualifiers'],
+  { by, list, known, include, ...plain }: Reading['qualifiers'],
   lookup: Lookup,
   names: Names,
 ): Promise<readonly Resolved[]> {
   // "Newest work on consensus" is not by somebody called Work.
   const author = by === undefined || isAllGrammar(by) ? undefined : await names.author(by);
   if (by !== undefined && author === undefined) return [];
-  const papers: string[] = [];
-  for (const name of known ?? []) {
-    const [first] = await meaningsOf(name, lookup, ['paper'], 'paper');
-    if (first === undefined) return [];
-    papers.push(...first.subject.papers);
-  }
+  const [read, included] = [await papersNamed(lookup, known), await papersNamed(lookup, include)];
+  if (read === null || included === null) return [];
   const resolved: Resolved = {
     ...plain,
     ...(author === undefined ? {} : { by: author }),
-    ...(known === undefined ? {} : { known: papers }),
+    ...(known === undefined ? {} : { known: read.flatMap(({ papers }) => papers) }),
+    ...(include === undefined ? {} : { include: included }),
   };
   return list === undefined ? [resolved] : (await names.lists(list)).map((id) => ({ ...resolved, list: id }));
+}
+
+/** Returns null if a name means no paper. */
+async function papersNamed(lookup: Lookup, names: readonly string[] = []): Promise<Subject[] | null> {
+  const papers: Subject[] = [];
+  for (const name of names) {
+    const [first] = await meaningsOf(name, lookup, ['paper'], 'paper');
+    if (first === undefined) return null;
+    papers.push(first.subject);
+  }
+  return papers;
 }
 
 function remembered(lookup: Lookup): Lookup {

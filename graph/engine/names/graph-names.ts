@@ -109,7 +109,7 @@ export class GraphNames implements Names {
     if (kind === 'paper') return this.#paperMeaning(known[0]!, weight);
     const year = kind === 'system' ? (known[0]?.year ?? null) : null;
     const subject = { text, kind, papers: mostCitedFirst(known), ...(system === undefined ? {} : { system }) };
-    return { subject, isExact: true, weight, year };
+    return { subject, isExact: true, weight, year, ...(thing.isList === true ? { isList: true } : {}) };
   }
 
   async #paperMeaning(paper: CountedPaper, weight: number, isExact = true): Promise<Meaning> {

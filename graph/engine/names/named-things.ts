@@ -4,6 +4,8 @@
  */
 
 import type { SubjectKind } from '../../answers/question.ts';
+import { identity } from '../../lineage/arrays/compressed-rows.ts';
+import { mostCited } from '../../lineage/arrays/ranked-papers.ts';
 import {
   findFirstHalf,
   findName,
@@ -13,12 +15,13 @@ import {
   papersOfName,
   writtenName,
 } from '../../lineage/facts/name-index.ts';
-import { carriedTopic } from '../../lineage/similarity/carried-topic.ts';
+import { carriedTopic, mostOfTopic } from '../../lineage/similarity/carried-topic.ts';
 import { fold } from '../../model/folding.ts';
 import type { System } from '../../model/system.ts';
 import { allowedErrors } from '../../questions/spelling.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { NamedPapers } from '../memory/paper-names.ts';
+import { isWholeField, listParts } from './list-names.ts';
 
 export interface NamedThing {
   readonly kind: SubjectKind;
@@ -31,6 +34,8 @@ export interface NamedThing {
   readonly system?: string;
   /** All papers of a topic; `papers` are the most cited of them, in order. */
   readonly total?: number;
+  /** A whole list, or the whole field. */
+  readonly isList?: boolean;
 }
 
 /** Equal weights leave the choice to the reader. "CRDTs" is the topic, for every question, rather than one of its papers. */
@@ -71,8 +76,9 @@ export class NamedThings {
       const papers = papersBehind(system, byId);
       for (const name of [system.name, ...system.aliases]) all.#addSystem(name, system, papers);
     }
-    for (const [name, papers] of await sectionsOf(store)) {
-      all.#add({ kind: 'section', name, papers, weight: nameWeights.section });
+    for (const { name, entries, isList } of (await listParts(store)).values()) {
+      const papers = [...new Set(entries.flatMap((entry) => entry.papers))];
+      if (papers.length > 0) all.#add({ kind: 'section', name, papers, weight: nameWeights.section, isList });
     }
     return all;
   }
@@ -95,7 +101,15 @@ export class NamedThings {
 
   /** Things of exactly this name, in singular or plural. */
   called(name: string): readonly NamedThing[] {
+    if (isWholeField(name)) return [this.#wholeField()];
     return [...this.#papersCalled(name), ...this.#topicCalled(name), ...(this.#others.get(nameKey(name)) ?? [])];
+  }
+
+  /** The most cited papers stand for the field. */
+  #wholeField(): NamedThing {
+    const { ids, citationCount } = this.#papers;
+    const papers = mostCited(identity(ids.length), mostOfTopic, citationCount, ids).map((paper) => ids.at(paper));
+    return { kind: 'section', name: 'The whole field', papers, weight: nameWeights.section, isList: true };
   }
 
   /** The likeliest first. A paper that has the name twice counts with the higher weight. */
@@ -165,22 +179,4 @@ function papersBehind(system: System, byId: ReadonlyMap<string, System>): readon
   };
   look(system);
   return [...papers];
-}
-
-/** Papers of each innermost heading, over all lists. */
-async function sectionsOf(store: GraphStore): Promise<Map<string, string[]>> {
-  const sections = new Map<string, string[]>();
-  for (const { id } of await store.lists()) {
-    for (const { section, papers } of (await store.list(id))?.entries ?? []) {
-      const heading = section.at(-1);
-      if (heading !== undefined) for (const paper of papers) append(sections, heading, paper);
-    }
-  }
-  return sections;
-}
-
-function append(groups: Map<string, string[]>, key: string, value: string): void {
-  const group = groups.get(key);
-  if (group === undefined) groups.set(key, [value]);
-  else if (!group.includes(value)) group.push(value);
 }

@@ -39,7 +39,8 @@ export const papersBeforeGoal = 8;
 const leaning = 12;
 /** A listed paper counts as if it were cited twice as often. */
 const listedBonus = 1;
-const longestRead = 60;
+/** In pages. */
+export const longestRead = 60;
 const mostNearest = 4;
 /** What is worth less is left out, once there are some: need is at most 2, and counts up to four times for what all cite. */
 const leastWorth = 1.55;

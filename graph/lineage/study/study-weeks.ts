@@ -36,11 +36,11 @@ const slack = 1.2;
  * The order cut into weeks, none fuller than need be; empty when neither weeks nor hours are given. A long paper may take more
  * than a week's hours.
  */
-export function studyWeeks(
-  order: readonly number[],
+export function studyWeeks<T>(
+  order: readonly T[],
   { weeks, hoursPerWeek }: StudyTime,
-  hoursOf: (paper: number) => number,
-): number[][] {
+  hoursOf: (item: T) => number,
+): T[][] {
   if (order.length === 0 || (weeks === undefined && hoursPerWeek === undefined)) return [];
   const hours = order.map(hoursOf);
   const longest = Math.max(...hours);
@@ -52,8 +52,23 @@ export function studyWeeks(
   return filled(order, hours, fullest);
 }
 
-function filled(order: readonly number[], hours: readonly number[], fullest: number): number[][] {
-  const weeks: number[][] = [];
+/** Cuts the order into `weeks` parts of about equal hours, or into single items if there are fewer. */
+export function evenWeeks<T>(order: readonly T[], weeks: number, hoursOf: (item: T) => number): T[][] {
+  const count = Math.min(weeks, order.length);
+  const perWeek = order.reduce((sum, item) => sum + hoursOf(item), 0) / count;
+  const parts: T[][] = [];
+  let before = 0;
+  order.forEach((item, at) => {
+    const isDue = before + hoursOf(item) / 2 > parts.length * perWeek;
+    if (isDue || order.length - at === count - parts.length) parts.push([]);
+    parts.at(-1)!.push(item);
+    before += hoursOf(item);
+  });
+  return parts;
+}
+
+function filled<T>(order: readonly T[], hours: readonly number[], fullest: number): T[][] {
+  const weeks: T[][] = [];
   let used = Number.POSITIVE_INFINITY;
   order.forEach((paper, at) => {
     if (used + hours[at]! > fullest) {

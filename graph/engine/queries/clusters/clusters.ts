@@ -83,7 +83,7 @@ async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(pa
 }
 
 /** By paper number; null for all other papers. */
-async function titlesOf(
+export async function titlesOf(
   store: GraphStore,
   { graph }: LoadedGraph,
   papers: readonly number[],

@@ -3,7 +3,7 @@
  * paper, within itself for a topic. The goal stands in its own plan.
  */
 
-import type { Plan, Subject } from '../../../answers/study.ts';
+import type { Material, Plan, Subject } from '../../../answers/study.ts';
 import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../../../lineage/arrays/walk-rows.ts';
 import { findName } from '../../../lineage/facts/name-index.ts';
@@ -17,20 +17,23 @@ import {
   type StudyPaper,
 } from '../../../lineage/study/study-choice.ts';
 import { isNeeded, studyHours, studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
-import { affordable, type StudyTime, studyWeeks } from '../../../lineage/study/study-weeks.ts';
+import { affordable, evenWeeks, type StudyTime, studyWeeks } from '../../../lineage/study/study-weeks.ts';
 import { labelOf } from '../../../model/paper-label.ts';
 import type { System } from '../../../model/system.ts';
+import { nameVariants } from '../../../questions/names.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
-import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
-import { papersIfThere } from '../../names/find-papers.ts';
+import { type LoadedGraph, numberOf, scopeIfAny } from '../../memory/loaded-graph.ts';
+import { findPapers, papersIfThere } from '../../names/find-papers.ts';
 import { systemsByPaper } from '../../names/known-systems.ts';
-import { subjectPapers } from '../../names/topic-papers.ts';
+import { subjectPapers, typicalPaper } from '../../names/topic-papers.ts';
 import { completenessOf } from '../../papers/completeness.ts';
 import { listedPapers } from '../../papers/listed-papers.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { companionsOf } from '../paper.ts';
+import { courseFor } from './course.ts';
 import { PlanOrigins } from './plan-origins.ts';
 import { stageTitles, type TopicQuestions } from './stage-titles.ts';
+import type { StudyWishes, Syllabus, SyllabusStage } from './syllabus.ts';
 import { StudyReasons } from './why-study.ts';
 
 export interface PlanQuery {
@@ -40,6 +43,8 @@ export interface PlanQuery {
   readonly hours?: number;
   /** Ids of papers that the reader knows, also of some that this graph does not have. */
   readonly known?: readonly string[];
+  /** Papers that the plan must contain; of a topic, its most typical one. */
+  readonly include?: readonly Subject[];
   /** Papers beyond those that a teacher would name. */
   readonly more?: number;
 }
@@ -57,9 +62,12 @@ const planned = {
   ofTopic: { limit: 9, least: 7 },
   ofWords: { limit: 7 },
 } as const;
-const mostStages = { beforePaper: 3, ofTopic: 3 } as const;
+const maxStages = 3;
 
-/** @throws StemmaError `not-found` for a paper of the goal */
+/** A paper's number, a talk or an article. */
+type Item = number | Material;
+
+/** @throws StemmaError `not-found` for a paper of the goal, or one to include */
 export async function planFor(
   store: GraphStore,
   loaded: LoadedGraph,
@@ -68,68 +76,109 @@ export async function planFor(
 ): Promise<Plan> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
-  const known = new Set(
-    (await papersIfThere(store, query.known ?? [])).flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? []),
-  );
-  const members = await subjectPapers(store, loaded, query.of);
-  const goal = members.size === 1 ? [...members.keys()][0]! : null;
-  const counts = systemsByPaper(systems);
-  const systemsOn = (paper: number): number => counts.get(graph.ids.at(paper)) ?? 0;
-  const listed = await listedPapers(store, loaded);
-  const choose = (options: StudyOptions) =>
-    goal === null ? ofTopic(graph, facts, members, options) : beforePaper(graph, facts, goal, options);
-  const choice = chooseWith(choose, { ...sizeOf(facts, query.of, goal), known, systemsOn, listed }, query.more ?? 0);
-  const kept = goal === null ? [] : [goal];
-  const hoursOf = (paper: number): number => studyHours(facts, paper);
-  const time = timeOf(query);
-  const { chosen, left } = affordable(choice, kept, time, hoursOf);
-  const order = studyOrder(
-    graph,
-    facts,
-    chosen.map(({ paper }) => paper),
-  );
-  const stages = studyStages(graph, facts, order, goal === null ? mostStages.ofTopic : mostStages.beforePaper);
-  const whole = [...order, ...kept];
-  const tree = planTree(graph, facts, whole, new Set([...known, ...insteads(chosen)]));
-  const papers = await NumberedPapers.fetch(store, loaded, [
-    ...whole,
-    ...tree.basis,
-    ...left.map(({ paper }) => paper),
-    ...insteads(chosen),
-  ]);
+  const wishes = await wishesOf(store, loaded, query);
+  const isCourse = query.of.kind === 'section' && wishes.members.size > 1;
+  const { goal, chosen, left, stages } = isCourse
+    ? await courseFor(store, loaded, nameVariants(query.of.text)[0]!.text, wishes)
+    : syllabusFor(graph, facts, query.of, wishes, systems);
+  const all = goal === null ? stages : [...stages, { papers: [goal], materials: [] }];
+  const whole = all.flatMap((stage) => stage.papers);
+  const tree = planTree(graph, facts, whole, new Set([...wishes.known, ...insteads(chosen)]));
+  const papers = await NumberedPapers.fetch(store, loaded, [...whole, ...tree.basis, ...left, ...insteads(chosen)]);
   const origins = await PlanOrigins.load(store, { graph, facts, papers, tree });
   const reasons = await StudyReasons.load(store, papers, { goal, chosen });
   const needs = needsWithin(graph, facts, whole);
+  const titleOf = (paper: number): string => papers.paper(paper).title;
+  const titles = stageTitles(
+    { ...facts, titleOf },
+    stages.map((stage) => stage.papers),
+    graph,
+    questions,
+  );
+  if (goal !== null) titles.push(labelOf(papers.paper(goal)));
+
+  const hoursOf = (item: Item): number => (typeof item === 'number' ? studyHours(facts, item) : item.hours);
+  const items = all.flatMap((stage) => [...stage.materials, ...stage.papers]);
+  const weeks =
+    isCourse && query.weeks !== undefined
+      ? evenWeeks(items, query.weeks, hoursOf)
+      : studyWeeks(items, wishes.time, hoursOf);
   const toEntry = async (paper: number) => ({
     paper: papers.paper(paper),
     hours: hoursOf(paper),
     why: reasons.of(paper),
     needs: papers.ids(needs.get(paper)!),
     ...origins.of(paper),
+    listed: wishes.listed.has(paper),
     companions: await companionsOf(store, papers.id(paper)),
   });
-  const titles = stageTitles({ ...facts, titleOf: (paper) => papers.paper(paper).title }, stages, graph, questions);
-  const shown = stages.map((stage, at) => ({ title: titles[at]!, papers: stage }));
-  if (goal !== null) shown.push({ title: labelOf(papers.paper(goal)), papers: [goal] });
+  const toStage = async ({ title, materials, papers: own }: SyllabusStage, at: number) => ({
+    title: title ?? titles[at]!,
+    ...(materials.length === 0 ? {} : { materials: materials.map((material) => withWeek(material, weeks)) }),
+    papers: await Promise.all(own.map(toEntry)),
+  });
   return {
     goal: query.of,
-    hours: sumOf(whole, hoursOf),
-    stages: await Promise.all(
-      shown.map(async (stage) => ({ title: stage.title, papers: await Promise.all(stage.papers.map(toEntry)) })),
-    ),
+    hours: sumOf(items, hoursOf),
+    stages: await Promise.all(all.map(toStage)),
     basis: tree.basis.map((paper) => {
       const easier = chosen.find(({ insteadOf }) => insteadOf === paper);
       const toldBy = easier === undefined ? {} : { toldBy: papers.id(easier.paper) };
       return { paper: papers.paper(paper), ...origins.of(paper), ...toldBy };
     }),
-    weeks: studyWeeks(whole, time, hoursOf).map((week) => ({ papers: papers.ids(week), hours: sumOf(week, hoursOf) })),
-    left: left.map(({ paper }) => ({
-      paper: papers.paper(paper),
-      why: `No time for it: about ${hoursOf(paper)} hours.`,
+    weeks: weeks.map((week) => ({
+      papers: papers.ids(week.filter((item) => typeof item === 'number')),
+      hours: sumOf(week, hoursOf),
     })),
+    left: left.map((paper) => ({ paper: papers.paper(paper), why: `No time for it: about ${hoursOf(paper)} hours.` })),
     completeness: completenessOf(whole.map((paper) => papers.paper(paper))),
     ...scopeIfAny(loaded),
   };
+}
+
+async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery): Promise<StudyWishes> {
+  const known = await papersIfThere(store, query.known ?? []);
+  return {
+    members: await subjectPapers(store, loaded, query.of),
+    known: new Set(known.flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? [])),
+    included: (await findPapers(store, query.include?.map(typicalPaper) ?? [])).map(({ id }) => numberOf(loaded, id)),
+    listed: await listedPapers(store, loaded),
+    time: timeOf(query),
+    more: query.more ?? 0,
+  };
+}
+
+/** Chooses the few papers that lead to one paper, or that make a topic. */
+function syllabusFor(
+  graph: CitationGraph,
+  facts: PaperFacts,
+  of: Subject,
+  { members, known, included, listed, time, more }: StudyWishes,
+  systems: readonly System[],
+): Syllabus {
+  const goal = members.size === 1 ? [...members.keys()][0]! : null;
+  const counts = systemsByPaper(systems);
+  const systemsOn = (paper: number): number => counts.get(graph.ids.at(paper)) ?? 0;
+  const choose = (options: StudyOptions) =>
+    goal === null ? ofTopic(graph, facts, members, options) : beforePaper(graph, facts, goal, options);
+  const choice = chooseWith(choose, { ...sizeOf(facts, of, goal), known, systemsOn, listed }, more);
+  const named = included.filter((paper) => paper !== goal);
+  const optional = choice.filter(({ paper }) => !named.includes(paper));
+  const fitting = affordable(optional, goal === null ? named : [...named, goal], time, (paper) =>
+    studyHours(facts, paper),
+  );
+  const chosen = [...named.map((paper) => ({ paper, worth: 0 })), ...fitting.chosen];
+  const order = studyOrder(
+    graph,
+    facts,
+    chosen.map(({ paper }) => paper),
+  );
+  const stages = studyStages(graph, facts, order, maxStages).map((papers) => ({ papers, materials: [] }));
+  return { goal, chosen, left: fitting.left.map(({ paper }) => paper), stages };
+}
+
+function withWeek(material: Material, weeks: readonly (readonly Item[])[]): Material {
+  return weeks.length === 0 ? material : { ...material, week: 1 + weeks.findIndex((week) => week.includes(material)) };
 }
 
 function sizeOf(facts: PaperFacts, of: Subject, goal: number | null): Pick<StudyOptions, 'limit' | 'least'> {
@@ -163,15 +212,17 @@ function insteads(chosen: readonly StudyPaper[]): number[] {
   return chosen.flatMap(({ insteadOf }) => insteadOf ?? []);
 }
 
-function sumOf(papers: readonly number[], hoursOf: (paper: number) => number): number {
-  return papers.reduce((sum, paper) => sum + hoursOf(paper), 0);
+function sumOf(items: readonly Item[], hoursOf: (item: Item) => number): number {
+  return items.reduce((sum: number, item) => sum + hoursOf(item), 0);
 }
 
 /** The papers of the plan that each needs, without those that another one of them needs in turn. */
 function needsWithin(graph: CitationGraph, facts: PaperFacts, order: readonly number[]): Map<number, number[]> {
   const rows = walkRows(graph, 'references', 'lineage');
   const needed = (paper: number): number[] =>
-    order.filter((other) => rowOf(rows, paper).includes(other) && isNeeded(facts, paper, other));
+    order
+      .slice(0, order.indexOf(paper))
+      .filter((other) => rowOf(rows, paper).includes(other) && isNeeded(facts, paper, other));
   const direct = new Map(order.map((paper) => [paper, needed(paper)]));
   return new Map(
     [...direct].map(([paper, cited]) => [

@@ -3,6 +3,7 @@ import type { Paper } from '../../../answers/paper.ts';
 import type { StudyPaper } from '../../../lineage/study/study-choice.ts';
 import type { Citation } from '../../../model/citation.ts';
 import { labelOf } from '../../../model/paper-label.ts';
+import { summaryInWords } from '../../../model/summary.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { statedReason } from '../../papers/why-descent.ts';
@@ -26,7 +27,9 @@ export class StudyReasons {
     );
     const ofGoal = citations.filter(({ citing }) => citing === this.#goal?.id);
     this.#takenByGoal = new Map(ofGoal.map((citation) => [citation.cited, citation]));
-    for (const { cited } of citations) this.#citers.set(cited, (this.#citers.get(cited) ?? 0) + 1);
+    const planned = new Set([this.#goal?.id, ...chosen.map(({ paper }) => papers.id(paper))]);
+    for (const { citing, cited } of citations)
+      if (planned.has(citing)) this.#citers.set(cited, (this.#citers.get(cited) ?? 0) + 1);
   }
 
   static async load(
@@ -42,11 +45,11 @@ export class StudyReasons {
     const paper = this.#papers.paper(number);
     const harder = this.#insteadOf.get(number);
     const parts = [
-      paper.adds,
+      (paper.addsSource === 'model' ? paper.adds : summaryInWords(paper))?.replace(/\.(?= \([^()]+\)$|$)/, ''),
       this.#taken(paper.id, harder),
       harder === undefined ? undefined : `Easier to read than ${labelOf(this.#papers.paper(harder))}`,
     ].filter((part) => part !== undefined);
-    return parts.length === 0 ? this.#counted(paper.id) : `${parts.join('. ')}.`;
+    return parts.length === 0 ? this.#counted(paper) : `${parts.join('. ')}.`;
   }
 
   /** "Raft is an alternative to it: the same agreement through a strong leader". */
@@ -59,12 +62,15 @@ export class StudyReasons {
     return isReason ? `${labelOf(this.#goal)} ${statedReason(citation)}` : undefined;
   }
 
-  #counted(id: string): string {
+  #counted({ id, counts: { worldwide = 0 } }: Paper): string {
+    if (id === this.#goal?.id) return 'The goal of this plan.';
     const citers = this.#citers.get(id) ?? 0;
-    if (this.#takenByGoal.has(id))
-      return citers > 1 ? `Cited by it, and by ${others(citers - 1)} of this plan.` : 'Cited by it.';
-    if (citers === 1) return 'One paper of this plan builds on it.';
-    return citers > 1 ? `${citers} papers of this plan build on it.` : 'Cited together with the others of this plan.';
+    if (this.#takenByGoal.has(id)) {
+      return `Cited by ${labelOf(this.#goal!)}${citers > 1 ? `, and by ${others(citers - 1)} of this plan` : ''}.`;
+    }
+    if (citers > 0) return citers === 1 ? 'One paper of this plan cites it.' : `${citers} papers of this plan cite it.`;
+    if (this.#goal !== null) return `Close to ${labelOf(this.#goal)} in the citation graph.`;
+    return worldwide > 1 ? `Cited ${worldwide.toLocaleString('en')} times worldwide.` : 'On the subject of this plan.';
   }
 }
 

@@ -1,0 +1,32 @@
+/** The choice and order of a plan, before its papers are fetched and explained. */
+import type { Material } from '../../../answers/study.ts';
+import type { StudyPaper } from '../../../lineage/study/study-choice.ts';
+import type { StudyTime } from '../../../lineage/study/study-weeks.ts';
+
+export interface Syllabus {
+  /** The paper that the plan leads to; it is in no stage. */
+  readonly goal: number | null;
+  readonly chosen: readonly StudyPaper[];
+  /** Papers for which there is no time. */
+  readonly left: readonly number[];
+  readonly stages: readonly SyllabusStage[];
+}
+
+export interface SyllabusStage {
+  /** Absent: named after its papers. */
+  readonly title?: string;
+  readonly papers: readonly number[];
+  readonly materials: Material[];
+}
+
+/** What the reader asked for, by paper number. */
+export interface StudyWishes {
+  /** The papers of the subject, with weights up to 1. */
+  readonly members: ReadonlyMap<number, number>;
+  readonly known: ReadonlySet<number>;
+  /** Planned whatever time they take. */
+  readonly included: readonly number[];
+  readonly listed: ReadonlySet<number>;
+  readonly time: StudyTime;
+  readonly more: number;
+}
