@@ -37,6 +37,13 @@ async function report(error: unknown): Promise<never> {
   }
   const { isStemmaError } = await import('../graph/model/errors.ts');
   if (isStemmaError(error)) fail(error.message, error.hint, exitCodeOf(error.code));
+  if (error instanceof Error && /^(?:EACCES|EPERM|EROFS|ENOSPC|EDQUOT):/.test(error.message)) {
+    fail(
+      error.message,
+      'Check the permissions and the free space there. STEMMA_HOME must be writable.',
+      exitCodes.failed,
+    );
+  }
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return fail(`Unexpected error: ${text}`, 'This is a bug in Stemma; please report it.', exitCodes.failed);
 }

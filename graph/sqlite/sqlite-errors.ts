@@ -74,5 +74,7 @@ export function isBusy(error: unknown): boolean {
 /** For a file that cannot be opened the driver has an error of its own, with SQLite's number in its message only. */
 function codeOf(error: Error): string {
   if (error.message.startsWith('ConnectionFailed')) return 'SQLITE_CANTOPEN';
+  // The driver has no name for some extended codes, such as that of a read-only folder; their low byte is 8.
+  if ('rawCode' in error && Number(error.rawCode) % 256 === 8) return 'SQLITE_READONLY';
   return 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
