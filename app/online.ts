@@ -64,18 +64,25 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
   const lines: string[] = [];
   if (parts.noNetwork) {
     lines.push('No source could be reached; only files and cached answers were used. Run again when you are online.');
+    const [first] = open.sources.flatMap((source) => source.problems?.() ?? []);
+    if (first?.detail.includes('the proxy') === true) lines.push(`  ${first.detail}`);
   }
   if (parts.notAsked > 0) lines.push(`Offline: ${count(parts.notAsked, 'question')} not sent to any source.`);
   for (const source of new Set(parts.missing.map((problem) => problem.source))) {
     const problems = parts.missing.filter((problem) => problem.source === source);
     const subjects = problems.reduce((sum, problem) => sum + problem.subjects.length, 0);
     const reasons = [...new Set(problems.map(({ detail }) => detail.replace(`${source}: `, '')))];
-    lines.push(`Missing from ${source}: ${count(subjects, 'key or title', 'keys or titles')} (${reasons[0]}).`);
+    lines.push(
+      `Missing from ${source}: ${count(subjects, 'identifier or title', 'identifiers or titles')} (${reasons[0]}).`,
+    );
   }
   for (const { name, title, keyHelp } of open.registrations) {
-    const isSpent = parts.missing.some(({ source, reason }) => source === name && reason === 'budget');
-    if (!isSpent || keyHelp === null || !open.withoutKey.has(name)) continue;
-    lines.push(`Without a key, ${title} gives one daily budget to your whole network. With one: ${keyHelp}.`);
+    const deleted = parts.drops[name]?.deleted ?? 0;
+    if (deleted > 0)
+      lines.push(`${title} no longer has ${count(deleted, 'work')} that references or lines name by its id.`);
+    const help = keyHelp === null || !open.withoutKey.has(name) ? undefined : keylessLimit(name, parts);
+    if (help !== undefined)
+      lines.push(`Without a key, ${title} ${help}. With one in STEMMA_${name.toUpperCase()}_KEY: ${keyHelp}.`);
   }
   if (parts.missing.length > 0) lines.push('Run the same command later to fetch only what is missing.');
   for (const { name, attribution } of open.registrations) {
@@ -83,6 +90,13 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     if (attribution !== undefined && answered + fromCache > 0) lines.push(attribution);
   }
   return lines;
+}
+
+/** The limit that the run met at this source and that a key would lift. */
+function keylessLimit(name: string, { missing }: PartsMissing): string | undefined {
+  const own = missing.filter(({ source }) => source === name);
+  if (own.some(({ reason }) => reason === 'budget')) return 'gives one daily budget to your whole network';
+  return own.some(({ detail }) => detail.includes('too busy for searches')) ? 'refuses searches under load' : undefined;
 }
 
 function wholeNumber(option: string, text: string, most: number): number {

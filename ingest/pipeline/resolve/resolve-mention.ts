@@ -171,7 +171,8 @@ function notMatched(mention: PaperMention, kind: EntryKind, near: readonly Candi
   const candidates = likely.map(({ candidate, score }) => toMatchCandidate(candidate, score));
   const open = { confidence: null, id: null, candidates };
   if (candidates.length > 0 && !aboutPapers.has(kind)) return { status: 'ambiguous', rule: 'similar-title', ...open };
-  return { status: 'unresolved', rule: lines.length === 0 ? 'no-title' : 'nothing-similar', ...open };
+  const untitled = identifierKeys(mention.identifiers).length > 0 ? 'unknown-identifier' : 'no-title';
+  return { status: 'unresolved', rule: lines.length === 0 ? untitled : 'nothing-similar', ...open };
 }
 
 /** Of titles, in [0, 1]. One that stands in the other, or is its main title, is worth a look. */

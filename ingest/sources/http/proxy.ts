@@ -3,8 +3,12 @@ import { StemmaError } from '../../../graph/model/errors.ts';
 
 /** Names the proxy and its variable, never its password. */
 export class ProxyError extends StemmaError {
-  constructor(message: string) {
+  /** The proxy did not answer, which is how it looks without a network. */
+  readonly isUnreachable: boolean;
+
+  constructor(message: string, isUnreachable = false) {
     super('source-unavailable', message);
+    this.isUnreachable = isUnreachable;
   }
 }
 
@@ -46,5 +50,5 @@ export function proxyFailure(cause: unknown, target: URL): ProxyError | undefine
   if (status?.startsWith('4')) return new ProxyError(`${name} refuses to connect to ${target.host} (${status})`);
   const { code, hostname, port } = cause as { code?: string; hostname?: string; port?: number };
   const isUnreachable = hostname === url.hostname || String(port) === url.port;
-  return isUnreachable ? new ProxyError(`${name} cannot be reached (${code})`) : undefined;
+  return isUnreachable ? new ProxyError(`${name} cannot be reached (${code})`, true) : undefined;
 }

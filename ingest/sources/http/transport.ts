@@ -75,7 +75,8 @@ function failureOf(request: WireRequest, error: unknown, isLate: boolean): Sourc
   const place = placeOf(url);
   if (isLate) return new SourceFailure(source, 'timeout', `${place} did not answer within ${timeoutMs / 1000} s`);
   if (error instanceof BadRedirect) return new SourceFailure(source, 'redirected', `${place} ${error.message}`);
-  if (error instanceof ProxyError) return new SourceFailure(source, 'proxy', error.message);
+  if (error instanceof ProxyError)
+    return new SourceFailure(source, error.isUnreachable ? 'unreachable' : 'proxy', error.message);
   const cause = rootCause(error) as NodeJS.ErrnoException | undefined;
   const gateway = /^Proxy response \((\d+)\)/.exec(cause?.message ?? '')?.[1];
   if (gateway !== undefined)

@@ -27,6 +27,7 @@ const reasons: Readonly<Record<string, string>> = {
   'nothing-sure': 'only distantly similar titles are known',
   'similar-title': 'a similar title is known; is it meant?',
   'short-name': 'the name means several papers',
+  'unknown-identifier': 'no source knows this identifier',
   'no-title': 'the line gives no title',
   'known-link': 'its link is known to lead to this paper',
   identifier: 'its link carries the paper’s identifier',

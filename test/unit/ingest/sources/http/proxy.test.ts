@@ -18,12 +18,12 @@ async function refusingProxy(status) {
   return { host: `127.0.0.1:${server.address().port}`, tunnels, close };
 }
 
-async function failureThrough(setting) {
+async function failureThrough(setting, expected = 'proxy') {
   vi.stubEnv('https_proxy', setting);
   vi.stubEnv('no_proxy', '');
   const { client } = clientOf({ url: 'https://api.invalid' });
   const failures = await Promise.all([1, 2, 3].map((number) => failureOf(client.ask(numbered(number)))));
-  expect(failures.map(({ reason }) => reason)).toEqual(['proxy', 'proxy', 'proxy']);
+  expect(failures.map(({ reason }) => reason)).toEqual([expected, expected, expected]);
   expect(failures[0].message).not.toContain('s3cret');
   return failures[0].detail;
 }
@@ -40,7 +40,9 @@ it.each([
 it('names a proxy that is down', async () => {
   const { host, close } = await refusingProxy(407);
   await close();
-  expect(await failureThrough(host)).toBe(`the proxy ${host} (https_proxy) cannot be reached (ECONNREFUSED)`);
+  expect(await failureThrough(host, 'unreachable')).toContain(
+    `the proxy ${host} (https_proxy) cannot be reached (ECONNREFUSED)`,
+  );
 });
 
 it.each(['ftp://proxy.invalid', 'http://', 'not a proxy', 'http://me:s3cret%@proxy.invalid'])(
