@@ -1,0 +1,59 @@
+/**
+ * The text in which the library keeps a list of PDFs: one line of JSON for each file. References are not in it; they belong
+ * to the file's own record.
+ */
+import { StemmaError } from '../../../graph/model/errors.ts';
+import { type BibliographicEntry, bibliographicItems } from '../entry/bibliographic-item.ts';
+import type { ReadListResult } from '../entry/read-item.ts';
+import type { PdfPaper } from './pdf-paper.ts';
+
+interface PdfLine extends Pick<PdfPaper, 'title' | 'otherTitles' | 'authors' | 'year' | 'identifiers' | 'isThesis'> {
+  /** The key of the file's record. */
+  readonly record: string;
+  /** The subfolders that it is in. */
+  readonly section: readonly string[];
+}
+
+export function pdfLine(paper: PdfPaper, record: string, section: readonly string[]): string {
+  const { title, otherTitles, authors, year, identifiers, isThesis } = paper;
+  return JSON.stringify({
+    title,
+    otherTitles,
+    authors,
+    year,
+    identifiers,
+    isThesis,
+    record,
+    section,
+  } satisfies PdfLine);
+}
+
+export function readPdfList(text: string, { name }: { readonly name: string }): ReadListResult {
+  try {
+    const lines = text.split('\n').filter((line) => line !== '');
+    const items = bibliographicItems(lines.map((line, at) => toEntry(JSON.parse(line), at + 1)));
+    const sections = items
+      .filter(({ section }, at) => section.length > 0 && section.join() !== items[at - 1]?.section.join())
+      .map(({ section, line }) => ({ path: section, line }));
+    return { title: name, items, sections, skipped: [], warnings: [] };
+  } catch (cause) {
+    throw new StemmaError('bad-input', `${name} is not a PDF.`, { cause });
+  }
+}
+
+function toEntry(pdf: PdfLine, line: number): BibliographicEntry {
+  const { title, authors, year, identifiers } = pdf;
+  const alternatives = pdf.otherTitles.map((other) => ({ title: other, authors: [], year, venue: null }));
+  return {
+    ...{ line, title, authors, year, identifiers },
+    kind: pdf.isThesis ? 'thesis' : 'paper',
+    kindReason: 'a PDF',
+    venue: null,
+    urls: [],
+    collections: [pdf.section],
+    prose: null,
+    raw: title,
+    // Without authors under it, the title is in doubt.
+    reading: { pdfRecord: pdf.record, ...(authors.length === 0 && { alternatives }) },
+  };
+}
