@@ -7,7 +7,14 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
-const programs = ['app/index', 'cli/main', 'cli/cluster-worker', 'data/build/build', 'docs/site/build'];
+const programs = [
+  'app/index',
+  'cli/main',
+  'cli/cluster-worker',
+  'ingest/pipeline/pdfs/pdf-worker',
+  'data/build/build',
+  'docs/site/build',
+];
 
 /** @param also modules that tests run in a process of their own */
 export async function bundle(also = []) {

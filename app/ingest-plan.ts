@@ -20,6 +20,7 @@ import {
   type MetadataSource,
   openBibliography,
   openLocalFile,
+  pdfStamps,
   postedList,
   readListFile,
   readPosted,
@@ -70,6 +71,8 @@ export async function listsPlan(
   options: {
     bibliographies: readonly string[];
     names: boolean;
+    /** false: the bundled bibliographies are not consulted. */
+    bundledLookup?: boolean | undefined;
     format?: string | undefined;
     online?: Online | null;
     /** Addresses inside this network, and unencrypted ones, are fetched too. */
@@ -82,8 +85,10 @@ export async function listsPlan(
     ...(await readGivenLists(lists, options)),
     ...(options.posted === undefined ? [] : [await readPostedList(options.posted, options)]),
   ];
-  const files = [bundledBibliographies(), ...options.bibliographies];
-  const bibliographies = await Promise.all(files.map((file) => readBibliographyText(file)));
+  const files = [bundledBibliographies(), ...options.bibliographies]
+    .map((path, at) => ({ path, name: sourceName(path, at) }))
+    .slice(options.bundledLookup === false ? 1 : 0);
+  const bibliographies = await Promise.all(files.map(({ path }) => readBibliographyText(path)));
   const { online = null, posted } = options;
   const further = [...bibliographies, String(options.names), ...(online?.inputs ?? [])];
   return {
@@ -91,7 +96,13 @@ export async function listsPlan(
     inputs: await Promise.all(
       given.map(async (list) => ({
         name: list.origin,
-        contents: [list.text, ...(await decisionsTexts(list.origin)), list.format ?? '', ...further],
+        contents: [
+          list.text,
+          ...(await decisionsTexts(list.origin)),
+          list.format ?? '',
+          ...further,
+          ...pdfStamps(list),
+        ],
       })),
     ),
     request: async () => ({
@@ -102,9 +113,7 @@ export async function listsPlan(
       collections: [],
       ...askedOf(
         online,
-        await Promise.all(
-          files.map((file, at) => openLocalFile(file, { name: sourceName(file, at), names: options.names })),
-        ),
+        await Promise.all(files.map(({ path, name }) => openLocalFile(path, { name, names: options.names }))),
       ),
     }),
   };
@@ -144,7 +153,8 @@ async function readGivenLists(names: readonly string[], options: GivenOptions): 
     if (key !== null) keys.push(key);
     else {
       const list = await readGivenList(name, options);
-      given.set(list.origin, list);
+      const earlier = list.adds === true ? given.get(list.origin)?.files : undefined;
+      given.set(list.origin, earlier === undefined ? list : { ...list, files: earlier.concat(list.files ?? []) });
     }
   }
   return [...given.values(), ...(keys.length === 0 ? [] : [identifierList(keys)])];

@@ -16,6 +16,9 @@ export interface Evidence {
   readonly references: readonly SourceReference[];
 }
 
+/** The source of records read from PDFs. Their fields are inferred from a page's layout, so all other records go first. */
+export const pdfSource = 'pdf';
+
 export function authorNames(authors: readonly Author[]): string[] {
   return authors.map(({ name }) => name);
 }

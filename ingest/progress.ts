@@ -5,7 +5,17 @@
 import type { EntryKind } from '../graph/model/reading-list.ts';
 import type { MetadataSource, SourceRequests } from './sources/metadata-source.ts';
 
-export type IngestStage = 'read' | 'resolve' | 'look-up' | 'search' | 'expand' | 'citations' | 'merge' | 'store';
+export type IngestStage =
+  | 'pdfs'
+  | 'fetch-pdfs'
+  | 'read'
+  | 'resolve'
+  | 'look-up'
+  | 'search'
+  | 'expand'
+  | 'citations'
+  | 'merge'
+  | 'store';
 
 export type IngestEvent =
   | {

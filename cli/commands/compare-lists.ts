@@ -3,7 +3,7 @@ import { access } from 'node:fs/promises';
 import { configure, libraryIfThere } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { type ComparedLists, describePaper, type Engine, type GivenList, type Paper } from '../../graph/index.ts';
-import { type FoundPaper, openLocalFile, readListFile, resolveLines } from '../../ingest/index.ts';
+import { type FoundPaper, openLocalFile, readListFile, resolveLines, withPdfsRead } from '../../ingest/index.ts';
 import { type AskingOptions, printAnswer } from '../run/asking.ts';
 
 const mostShown = 30;
@@ -28,7 +28,7 @@ async function listNamed(engine: Engine, name: string, options: AskingOptions): 
     () => false,
   );
   if (isKnown || !isFile) return name;
-  const { text, name: title, format } = await readListFile(name);
+  const { text, name: title, format } = await withPdfsRead(await readListFile(name));
   const library = libraryIfThere(configure(options));
   try {
     const sources = [await openLocalFile(bundledBibliographies(), { name: 'bundled' })];

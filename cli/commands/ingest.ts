@@ -17,6 +17,7 @@ export interface IngestCommandOptions extends Overrides, OnlineOptions {
   readonly format?: string;
   readonly allowPrivate?: boolean;
   readonly names: boolean;
+  readonly bundledLookup?: boolean;
   /** The file of a list that was sent to the server. */
   readonly posted?: string;
   readonly json?: boolean;
@@ -45,6 +46,7 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
           await listsPlan(lists, {
             bibliographies: options.bibliography ?? [],
             names: options.names,
+            bundledLookup: options.bundledLookup,
             format: options.format,
             online,
             allowPrivate: options.allowPrivate === true,
@@ -63,7 +65,8 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
       const asJson = () => `${JSON.stringify({ ...report, counts: stores.library.works.evidenceCounts() })}\n`;
       process.stdout.write(options.json === true ? asJson() : describeReport(report));
       if (options.json !== true && options.bundled !== true) await offerWorkspace(stores.graph, report.lists);
-      if (report.online.missing.length > 0) process.exitCode = exitCodes.partsMissing;
+      if (report.online.missing.length > 0 || report.pdfsToRetry !== undefined)
+        process.exitCode = exitCodes.partsMissing;
     }
   } finally {
     await online.open.close();

@@ -1,8 +1,16 @@
 /** `stemma read`: shows what the reader sees in files. Uses neither the store nor the network. */
+import { join } from 'node:path';
 import { standardInputList } from '../../app/ingest-plan.ts';
 import { printable } from '../../app/printable.ts';
 import { isStemmaError } from '../../graph/index.ts';
-import { type PreviewEntry, previewList, readListFile } from '../../ingest/index.ts';
+import {
+  type ListText,
+  type PdfFile,
+  type PreviewEntry,
+  previewList,
+  previewPdfs,
+  readListFile,
+} from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 
 export interface ReadOptions {
@@ -12,25 +20,46 @@ export interface ReadOptions {
 
 /** A file that cannot be read is reported, and does not stop the others. */
 export async function readCommand(files: readonly string[], options: ReadOptions): Promise<void> {
-  let failures = 0;
+  const pdfs: PdfFile[] = [];
+  const counts = { read: 0, failed: 0 };
+  const fail = (message: string) => {
+    process.stderr.write(`${printable(message)}\n`);
+    counts.failed++;
+  };
   for (const file of files) {
     try {
-      await showFile(file, options);
+      const { format } = options;
+      const list = file === '-' ? await standardInputList(format) : await readListFile(file, { format });
+      if (list.format === 'pdfs' && list.files !== undefined) {
+        pdfs.push(...list.files.map((pdf) => ({ ...pdf, name: list.adds === true ? file : join(file, pdf.name) })));
+        continue;
+      }
+      showList(file, list, options);
+      counts.read++;
     } catch (error) {
       if (files.length === 1 || !isStemmaError(error) || error.code === 'wrong-use') throw error;
-      process.stderr.write(`${printable(error.message)}\n`);
-      process.exitCode = ++failures === files.length ? exitCodes.failed : exitCodes.partsMissing;
+      fail(error.message);
     }
   }
+  // PDFs come last and together, so that they share the worker threads.
+  for await (const preview of previewPdfs(pdfs)) {
+    if ('problem' in preview) fail(preview.problem);
+    else {
+      showEntry(preview.file, preview.entry, options);
+      counts.read++;
+    }
+  }
+  if (counts.failed > 0) process.exitCode = counts.read === 0 ? exitCodes.failed : exitCodes.partsMissing;
 }
 
-async function showFile(file: string, { format, json }: ReadOptions): Promise<void> {
-  const list = file === '-' ? await standardInputList(format) : await readListFile(file, { format });
+function showEntry(file: string, entry: PreviewEntry, { json }: ReadOptions): void {
+  const line = json === true ? JSON.stringify({ file, ...entry }) : describeEntry(file, entry);
+  process.stdout.write(`${printable(line)}\n`);
+}
+
+function showList(file: string, list: ListText, options: ReadOptions): void {
   const { entries, warnings, format: found } = previewList(list);
-  for (const entry of entries) {
-    const line = json === true ? JSON.stringify({ file, ...entry }) : describeEntry(file, entry);
-    process.stdout.write(`${printable(line)}\n`);
-  }
+  for (const entry of entries) showEntry(file, entry, options);
   const summary = `${file}: ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}, read as ${found}.`;
   process.stderr.write(`${printable([...warnings, summary].join('\n'))}\n`);
 }

@@ -5,7 +5,14 @@ import { describeOnline, type OnlineOptions, openOnline } from '../../app/online
 import { printable } from '../../app/printable.ts';
 import { configure, hasLibrary, libraryIfThere, type Overrides } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
-import { openBibliography, openLocalFile, type ResolvedLine, readListFile, resolveLines } from '../../ingest/index.ts';
+import {
+  openBibliography,
+  openLocalFile,
+  type ResolvedLine,
+  readListFile,
+  resolveLines,
+  withPdfsRead,
+} from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { showProgress } from '../text/progress.ts';
 import { describeRule } from '../text/report.ts';
@@ -17,7 +24,7 @@ export interface ResolveCommandOptions extends Overrides, Pick<OnlineOptions, 'o
 
 export async function resolveCommand(file: string, options: ResolveCommandOptions): Promise<void> {
   const config = configure(options);
-  const list = file === '-' ? await standardInputList() : await readListFile(file);
+  const list = await withPdfsRead(file === '-' ? await standardInputList() : await readListFile(file));
   const files = await Promise.all(
     (options.bibliography ?? []).map((path, at) => openLocalFile(path, { name: sourceName(path, at + 1) })),
   );

@@ -9,7 +9,10 @@ import { runPlan } from '../run/ingesting.ts';
 import { describeReport } from '../text/report.ts';
 import { serve } from './serve.ts';
 
-export async function startCommand(list: string | undefined, options: Overrides): Promise<void> {
+export async function startCommand(
+  list: string | undefined,
+  options: Overrides & { readonly bundledLookup?: boolean },
+): Promise<void> {
   const config = configure(options);
   const { checkExposure } = await import('../../server/http/safety.ts');
   // Before minutes are spent on an ingest: what would keep the server from starting at all.
@@ -22,7 +25,7 @@ export async function startCommand(list: string | undefined, options: Overrides)
     const plan =
       list === undefined
         ? await demoPlan(stores)
-        : await listsPlan([list], { bibliographies: [], names: true, online });
+        : await listsPlan([list], { bibliographies: [], names: true, online, bundledLookup: options.bundledLookup });
     const report = await runPlan(stores, plan, { json: false, always: false, home: config.home });
     if (report !== null) {
       const told = online === null ? [] : describeOnline(report.online, online).map((line) => `${line}\n`);

@@ -41,15 +41,24 @@ export function createProgram(version: string): Command {
   return program;
 }
 
+const lookupOption = ['--no-bundled-lookup', 'do not look papers up in the bundled bibliographies'] as const;
+
 function addStart(program: Command): void {
   program
     .command('start')
-    .argument('[list]', 'a reading list or one paper to ingest; without one, an empty home gets the demo')
+    .argument(
+      '[list]',
+      'a reading list, a folder of PDFs or one paper to ingest; without one, an empty home gets the demo',
+    )
     .description('ingest what is missing, then serve')
+    .option(...lookupOption)
     .option('--port <port>', 'port to listen on (default: 4747 or the next that is free)')
     .option('--host <host>', 'address to listen on (default: 127.0.0.1)')
     .option(...storeOption)
-    .addHelpText('after', '\nExamples:\n  stemma start\n  stemma start my-reading-list.md --port 8080\n')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  stemma start\n  stemma start ~/papers\n  stemma start my-reading-list.md --port 8080\n',
+    )
     .action(async (list, options) => (await import('../commands/start.ts')).startCommand(list, options));
 }
 
@@ -58,13 +67,14 @@ function addIngest(program: Command): void {
     .command('ingest')
     .argument(
       '[lists...]',
-      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML or plain text: files, addresses, - for standard input; or single papers: DOI, URL, PMID, arXiv id, title',
+      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML or plain text: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title',
     )
     .description('read lists, find their papers, fetch their references and citing works')
     .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')
     .option('--allow-private', 'also fetch lists from private addresses and over plain http')
     .option('--bundled', 'the bundled list, and the bundled collection whole')
     .option('--bibliography <file...>', 'further JSON Lines of papers with references to look things up in')
+    .option(...lookupOption)
     .option('--no-names', 'match by title only: ignore short names and known links')
     .option('--offline', 'use no network: only files and cached answers')
     .option('--refresh', 'ignore cached answers')

@@ -39,5 +39,5 @@ export function findList(library: Library, name: string | undefined): ReadingLis
 export async function wasEdited({ origin, text }: ReadingList): Promise<boolean> {
   if (!isAbsolute(origin)) return false;
   const now = await readListFile(origin).catch(() => null);
-  return now !== null && now.text !== text.replace(/^\uFEFF/, '');
+  return now !== null && now.format !== 'pdfs' && now.text !== text.replace(/^\uFEFF/, '');
 }

@@ -10,6 +10,8 @@ export interface ProgressView {
 }
 
 const labels: Readonly<Record<IngestStage, string>> = {
+  pdfs: 'Reading PDFs',
+  'fetch-pdfs': 'Fetching PDFs',
   read: 'Reading lists',
   resolve: 'Finding papers',
   'look-up': 'Asking sources',

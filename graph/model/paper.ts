@@ -132,6 +132,12 @@ export interface PaperCounts {
   readonly citations: number;
 }
 
+export interface PaperFile {
+  /** Absolute, or relative to the home. */
+  readonly path: string;
+  readonly sha256: string;
+}
+
 /** One version of a work as one source describes it: evidence, kept as it came. */
 export interface PaperRecord {
   /** `source:native id`, unique. */
@@ -153,6 +159,8 @@ export interface PaperRecord {
   readonly shortNames: readonly string[];
   /** Where the source took it from, as it says itself. */
   readonly provenance: string | null;
+  /** The PDF that it was read from. Only the library has it: no answer and no export does. */
+  readonly file?: PaperFile;
   readonly referencesStatus: ReferencesStatus;
   readonly reportedReferenceCount: number | null;
   /** How many works cite it, as the source counts. */

@@ -25,6 +25,8 @@ import { type Found, type LookUpRequest, lookUp } from './look-up.ts';
 import type { LeftOut } from './online/expansion-limit.ts';
 import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
+import { withAllPdfsRead } from './pdfs/list-pdfs.ts';
+import { evidenceOfPdfs } from './pdfs/pdf-evidence.ts';
 import { updateLibrary } from './update-library.ts';
 
 export interface IngestRequest extends LookUpRequest, DecidedLists {
@@ -36,6 +38,8 @@ export interface IngestRequest extends LookUpRequest, DecidedLists {
   readonly removeLists?: readonly string[];
   /** Somebody watches: events tell what becomes of each line. */
   readonly isWatched?: boolean;
+  /** For reading one PDF; 60 seconds unless given. */
+  readonly pdfDeadlineMs?: number;
 }
 
 export interface IngestReport extends Followed {
@@ -47,6 +51,8 @@ export interface IngestReport extends Followed {
   readonly online: PartsMissing;
   /** Works that the limits of the expansion left. */
   readonly left: LeftOut;
+  /** PDFs that ran out of time, or whose host did not answer. The next run tries them again. */
+  readonly pdfsToRetry?: number;
 }
 
 export interface IngestOptions {
@@ -59,11 +65,8 @@ export interface IngestOptions {
  * decisions files say by then, merges, and writes, so that nothing which came meanwhile is lost.
  * @throws StemmaError what sources, lists and decisions say of bad input; `store-busy` when another writer does not end
  */
-export async function ingest(
-  stores: Stores,
-  request: IngestRequest,
-  options: IngestOptions = {},
-): Promise<IngestReport> {
+export async function ingest(stores: Stores, given: IngestRequest, options: IngestOptions = {}): Promise<IngestReport> {
+  const request = await withAllPdfsRead(given, { ...options, deadlineMs: given.pdfDeadlineMs });
   const { library } = stores;
   const { onEvent = () => {}, signal } = options;
   const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
@@ -72,7 +75,9 @@ export async function ingest(
   const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
   const formerItems = new Set(lists.given.flatMap((list) => formerItemsOf(list, request.lists)));
   const found = await lookUp(lists.given, { ...request, onFound, formerItems }, decisions, onEvent, signal);
-  return storeFound(stores, request, found, options);
+  const report = await storeFound(stores, request, found, options);
+  const pdfsToRetry = request.lists.reduce((sum, { pdfs }) => sum + (pdfs?.toRetry ?? 0), 0);
+  return pdfsToRetry === 0 ? report : { ...report, pdfsToRetry };
 }
 
 /** The items that a list which grows line by line had before, unless they are given again. */
@@ -112,7 +117,7 @@ async function mergeFound(
   onEvent({ type: 'stage', stage: 'merge', done: 0, total: 1 });
   const removed = library.lists.some(removeLists);
   const { inForce } = await updateLibrary(library, {
-    evidence: gatherEvidence(library, request.collections, found),
+    evidence: gatherEvidence(library, request, found),
     given: lists.given,
     removed,
     decisions: parseListDecisions(decisions),
@@ -133,12 +138,19 @@ async function mergeFound(
 }
 
 /** All that a run found. */
-function gatherEvidence(library: Library, collections: readonly BibliographySource[], found: Found): Evidence {
+function gatherEvidence(library: Library, { collections, lists }: IngestRequest, found: Found): Evidence {
   const papers = collections.flatMap((collection) => collection.papers);
   const online = joinStored(library, found.online);
+  const read = lists.flatMap((list) => list.pdfs?.read ?? []);
+  const pdfs = evidenceOfPdfs(read, [...found.records, ...online.records]);
   return {
-    records: [...papers.map(({ record }) => record), ...found.records, ...online.records],
-    references: [...papers.flatMap(({ references }) => references), ...online.references, ...found.references],
+    records: [...papers.map(({ record }) => record), ...found.records, ...online.records, ...pdfs.records],
+    references: [
+      ...papers.flatMap(({ references }) => references),
+      ...online.references,
+      ...found.references,
+      ...pdfs.references,
+    ],
   };
 }
 

@@ -75,7 +75,7 @@ export async function runInputs(
     const report = await ingest(stores, await request(), options);
     // What a source could not say is asked again by the next run.
     const { missing, noNetwork } = report.online;
-    const status = missing.length > 0 || noNetwork ? 'failed' : 'done';
+    const status = missing.length > 0 || noNetwork || report.pdfsToRetry !== undefined ? 'failed' : 'done';
     await library.writeJobs(line(status, options.now().toISOString()));
     return report;
   } catch (error) {

@@ -49,7 +49,7 @@ export function evidenceOfList(
         records.push({ ...record, ...referencesKnown(mention) });
         for (const [index, reference] of (mention.references ?? []).entries())
           cited.push({ record: record.key, order: index + 1, ...reference });
-      } else if (makesStub(mention)) print(toReference(item, mention));
+      } else if (mention.pdfRecord === undefined && makesStub(mention)) print(toReference(item, mention));
     }
   }
   return { records, references: references.concat(cited) };

@@ -18,8 +18,11 @@ import {
   storedFormat,
 } from '../read/formats.ts';
 import { linkRole } from '../read/links/link-role.ts';
+import { isPdf } from '../read/pdf/pdf-paper.ts';
 import { readListText } from '../read/read-list-text.ts';
 import { type FetchOptions, fetchList } from './fetch/fetch-list.ts';
+import type { PdfFile, ReadPdf } from './pdfs/pdf-files.ts';
+import { attachedPdfs, folderPdfs, hasPdfEnding, localPdf } from './pdfs/pdf-files.ts';
 
 export interface ListText {
   /** Where it came from: an absolute path, an address, `-`, or a name of ours. */
@@ -35,6 +38,15 @@ export interface ListText {
   readonly encoding?: string;
   /** Its lines come to those that the store has of this list, instead of replacing them. */
   readonly adds?: boolean;
+  /** The PDFs that it consists of, or that its entries have attached. A list of PDFs has no text until `withPdfsRead`. */
+  readonly files?: readonly PdfFile[];
+  /** What `withPdfsRead` made of `files`. */
+  readonly pdfs?: {
+    readonly read: readonly ReadPdf[];
+    readonly warnings: readonly string[];
+    /** Files that the next run tries again. */
+    readonly toRetry: number;
+  };
 }
 
 export interface ListOptions {
@@ -52,8 +64,8 @@ export interface ReadList extends ReadListResult {
 export const standardInput = '-';
 
 /**
- * Reads a list's file.
- * @throws StemmaError `not-found`, `bad-input` (a folder, a binary file), `too-large`, `wrong-use` (an unknown format)
+ * Reads a list's file. PDFs are only found here, not opened.
+ * @throws StemmaError `not-found`, `bad-input` (a folder without PDFs, a binary file), `too-large`, `wrong-use` (an unknown format)
  */
 export async function readListFile(path: string, options: ListOptions = {}): Promise<ListText> {
   if (path === '') {
@@ -66,21 +78,37 @@ export async function readListFile(path: string, options: ListOptions = {}): Pro
     throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
   });
   if (info.isDirectory()) {
-    throw new StemmaError('bad-input', `${path} is a folder; expected a reading list in a file.`, {
-      hint: `Name the file, for instance ${path.replace(/\/$/, '')}/README.md.`,
-    });
+    const files = await folderPdfs(path);
+    if (files.length > 0)
+      return { origin: resolve(path), name: basename(resolve(path)), text: '', format: 'pdfs', files };
+    throw new StemmaError(
+      'bad-input',
+      `${path} is a folder; expected a reading list in a file, or PDFs in the folder.`,
+      {
+        hint: `Name the file, for instance ${path.replace(/\/$/, '')}/README.md.`,
+      },
+    );
   }
+  if (hasPdfEnding(path)) return pdfList([await localPdf(path, path)]);
   if (info.size > longestBibliography) {
     throw new StemmaError('too-large', `${path} has ${info.size} bytes; a list may have ${longestBibliography}.`);
   }
   const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
     throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
   });
+  const content = await decoded(bytes, path, options.format);
+  const files = await attachedPdfs(content.text, path);
   return {
     origin: options.origin ?? resolve(path),
     name: basename(path),
-    ...(await decoded(bytes, path, options.format)),
+    ...(files.length > 0 && { files }),
+    ...content,
   };
+}
+
+/** PDFs that are given one by one; a list that grows. */
+export function pdfList(files: readonly PdfFile[]): ListText {
+  return { origin: 'pdfs', name: 'My PDFs', text: '', format: 'pdfs', adds: true, files };
 }
 
 /** A list that comes as text, for instance from standard input. */
@@ -100,6 +128,7 @@ export async function textList(
 export async function fetchedList(address: string, options: ListOptions & FetchOptions = {}): Promise<ListText> {
   const { bytes, name, url, contentType, charset } = await fetchList(address, options);
   const content = await decoded(bytes, address, options.format, charset);
+  if (content.format === 'pdfs') return pdfList([{ name, bytes }]);
   const format = content.format ?? formatOfMediaType(contentType) ?? detectFormat(content.text, url);
   return { origin: withoutFragment(address), name, url: withoutFragment(address), ...content, format };
 }
@@ -140,7 +169,7 @@ export function identifierList(keys: readonly string[]): ListText {
   };
 }
 
-/** The text of a file, wherever it came from: converted if it is in a binary format, else decoded. */
+/** The text of a file, wherever it came from: converted if it is in a binary format, else decoded. A PDF joins `pdfList`. */
 async function decoded(
   content: Uint8Array,
   name: string,
@@ -149,6 +178,7 @@ async function decoded(
 ): Promise<Pick<ListText, 'text' | 'format' | 'encoding'>> {
   const format = word === undefined ? undefined : parseListFormat(word);
   const bytes = Buffer.from(content.buffer, content.byteOffset, content.byteLength);
+  if (isPdf(bytes) || hasPdfEnding(name)) return pdfList([{ name, bytes }]);
   const binary = binaryFormats.find(({ detect }) => detect(bytes));
   if (binary !== undefined) return { text: await binary.convert(bytes, name), format: binary.target };
   const { text, encoding } = decodeText(bytes, name, { charset });
@@ -199,7 +229,7 @@ function readGiven(input: ListText, known: readonly ReadingList[], home: string 
     format,
     ...(former?.titleGiven === true ? { titleGiven: true } : {}),
   };
-  return { ...result, warnings: [...readingNotes(input), ...result.warnings], list };
+  return { ...result, warnings: [...readingNotes(input), ...(input.pdfs?.warnings ?? []), ...result.warnings], list };
 }
 
 /** An ingest reads its lists before sources are asked, and again when nobody else can write: their entries are the same. */

@@ -74,12 +74,13 @@ function withKeptMatch(library: Library, list: string, entry: StoredEntry): Stor
   return { ...entry, status: 'matched', confidence: meant[0]!.score, papers: meant.map(({ id }) => id), evidence };
 }
 
-/** An entry of a bibliography means at least the work that has it as a record. */
+/** An entry of a bibliography means at least the work that has it as a record. A PDF means exactly that work. */
 function withOwnRecords(library: Library, list: ReadList['list'], resolved: ResolvedItem): ResolvedItem {
   const { item, matches } = resolved;
-  if (item.mentions.every(({ record }) => record === undefined) || matches.some(({ id }) => id !== null))
-    return resolved;
-  const own = item.mentions.flatMap((_, at) => library.papers.ofRecords([entryKey(list, item, at)]));
+  const pdfRecord = item.mentions[0]?.pdfRecord;
+  const needsOwn = item.mentions.some(({ record }) => record !== undefined) && matches.every(({ id }) => id === null);
+  if (pdfRecord === undefined && !needsOwn) return resolved;
+  const own = item.mentions.flatMap((_, at) => library.papers.ofRecords([pdfRecord ?? entryKey(list, item, at)]));
   const matched = own.map(({ id, title }) => ({
     status: 'matched' as const,
     rule: 'own-record',

@@ -10,6 +10,7 @@ import type { Decided } from '../works/clusters.ts';
 import { type DecisionsInForce, putInForce } from './decisions-in-force.ts';
 import { evidenceOfList, keptKey, listKey } from './list-evidence.ts';
 import { type ReadList, readAgain } from './list-input.ts';
+import { pdfKeyPrefix } from './pdfs/pdf-evidence.ts';
 import { type GivenResolving, resolveAgain, resolveGiven } from './resolve-lists.ts';
 
 export interface LibraryUpdate extends GivenResolving {
@@ -48,9 +49,14 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
   const written = library.evidence.write({
     records,
     references: [...update.evidence.references, ...own.flatMap((one) => one.references)],
-    whole: [...lists.map(({ list }) => listKey(list)), ...former],
+    whole: [
+      ...lists.map(({ list }) => listKey(list)),
+      ...former,
+      ...records.filter(({ file }) => file !== undefined).map(({ key }) => key),
+    ],
     removed: [
       ...removedRecords,
+      ...pdfsGone(library, update, kept),
       ...former.filter((key) => !kept.has(key)),
       ...removed.flatMap((list) => [listKey(list), keptKey(list), ...library.evidence.keysFrom(`${listKey(list)}#`)]),
     ],
@@ -70,6 +76,14 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
     lists: [...new Set([...removed, ...given.map(({ list }) => list)].map(({ id }) => id)), ...changedLists],
   });
   return { inForce, changed: written.records + written.references };
+}
+
+/** Records of the PDFs that their list no longer has. */
+function pdfsGone(library: Library, { given = [], removed = [] }: LibraryUpdate, read: ReadonlySet<string>): string[] {
+  const listed = new Set(given.flatMap(({ items }) => items.map(({ mentions }) => mentions[0]?.pdfRecord)));
+  return [...given.map(({ list }) => list), ...removed]
+    .flatMap((list) => library.evidence.keysFrom(pdfKeyPrefix(list)))
+    .filter((key) => !read.has(key) && !listed.has(key));
 }
 
 /** Lists that are not given now, with a line that may mean something else. @returns those in which one does */

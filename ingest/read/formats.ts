@@ -9,6 +9,7 @@ import { readHtmlList } from './markdown/html.ts';
 import { readMarkdownList } from './markdown/markdown.ts';
 import { markupParsers } from './markdown/markup-parsers.ts';
 import { org } from './org/org.ts';
+import { readPdfList } from './pdf/pdf-list.ts';
 import { endnoteTagged, medline, webOfScience } from './records/tagged-text.ts';
 import { endnoteXml, pubmedXml } from './records/xml-exports.ts';
 import { readRisList } from './ris/ris.ts';
@@ -71,6 +72,7 @@ const registered = {
     read: readMarkdownList,
   },
   text: { endings: ['txt', 'text'], aliases: ['plain-text'], read: readPlainTextList },
+  pdfs: { endings: [], aliases: ['pdf'], read: readPdfList },
 } satisfies Record<string, TextFormat>;
 
 export type ListFormat = keyof typeof registered;

@@ -3,6 +3,7 @@
  * Two identifiers of one scheme speak against one work, unless a rule for versions explains them.
  */
 import { type Identifiers, identifierKeys } from '../../graph/model/identifiers.ts';
+import { pdfSource } from '../evidence.ts';
 import type { Verdict } from './compare.ts';
 import type { Form } from './forms.ts';
 
@@ -12,7 +13,7 @@ export type RecordRule = Verdict['rule'] | 'acm-twin' | 'preprint' | 'versions';
 export function recordRule(a: Form, b: Form, verdict: Verdict): RecordRule | null {
   if (!haveOpposedIdentifiers(a.identifiers, b.identifiers)) {
     if (verdict.decision !== 'same' || (verdict.rule === 'w' && !isTellingAlone(a, b))) return null;
-    const areRecords = a.record !== undefined && b.record !== undefined;
+    const areRecords = [a, b].every(({ record }) => record !== undefined && record.source !== pdfSource);
     return !areRecords || isPlainlyEqual(verdict) ? verdict.rule : null;
   }
   if (verdict.isConflict) return null;

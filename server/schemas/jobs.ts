@@ -4,7 +4,18 @@ import { entryKind } from '../../graph/answers/entry-parts.ts';
 import { listFormats } from '../../ingest/index.ts';
 
 const stage = z.strictObject({
-  stage: z.enum(['read', 'resolve', 'look-up', 'search', 'expand', 'citations', 'merge', 'store']),
+  stage: z.enum([
+    'pdfs',
+    'fetch-pdfs',
+    'read',
+    'resolve',
+    'look-up',
+    'search',
+    'expand',
+    'citations',
+    'merge',
+    'store',
+  ]),
   done: z.int(),
   total: z.int(),
   perSecond: z.number().nullable().optional().describe('Steps a second since the stage began'),

@@ -82,14 +82,16 @@ export function withReview(items: readonly ReviewItem[]): ReadonlyMap<string, re
 
 /** The stages in their order, and which part of the whole each is for a person who waits. */
 const shares = {
+  pdfs: 5,
   read: 2,
   resolve: 8,
   'look-up': 20,
-  search: 25,
+  search: 18,
   expand: 20,
   citations: 15,
   merge: 5,
   store: 5,
+  'fetch-pdfs': 2,
 } as const;
 
 /** How much of the job is done, in [0, 1]. */

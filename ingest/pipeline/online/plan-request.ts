@@ -2,13 +2,14 @@
 import type { ListText } from '../list-input.ts';
 import { readGivenLists } from '../list-input.ts';
 import { type LookUpRequest, matchLocally } from '../look-up.ts';
+import { withAllPdfsRead } from '../pdfs/list-pdfs.ts';
 import { type OnlinePlan, planOnline } from './plan-online.ts';
 
 export async function planRequest(
   request: LookUpRequest & { readonly lists: readonly ListText[] },
   signal?: AbortSignal,
 ): Promise<OnlinePlan> {
-  const { given: lists } = readGivenLists(request.lists, []);
+  const { given: lists } = readGivenLists((await withAllPdfsRead(request, { signal })).lists, []);
   const local = request.sources.filter(({ capabilities }) => !capabilities.needsNetwork);
   const online = request.sources.filter(({ capabilities }) => capabilities.needsNetwork);
   const known = await matchLocally(lists, local, () => {}, signal);

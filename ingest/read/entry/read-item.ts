@@ -55,6 +55,8 @@ export interface PaperMention extends CitationReading {
   readonly citationKey?: string;
   /** The entry of a bibliography as written. */
   readonly raw?: string;
+  /** For an entry that is a PDF: the key of that file's record. */
+  readonly pdfRecord?: string;
   /** Present for entries of bibliographies. */
   readonly record?: BibliographicRecord;
   /** What the paper cites, where the file says so. They become citations of `record`. */
