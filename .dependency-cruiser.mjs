@@ -15,7 +15,7 @@ function border(name, from, to, comment, except, fromExcept) {
 
 /** Where the product starts: the command, its worker process, the script that makes the bundled data, the page and its file for others. */
 const programs =
-  '^(app/index|cli/(main|stemma|cluster-worker)|ingest/pipeline/pdfs/pdf-worker|data/build/build|docs/site/build|web/main|web/share/file/main)\\.(ts|tsx|mjs)$';
+  '^(app/index|cli/(main|stemma|prepare|cluster-worker)|ingest/pipeline/pdfs/pdf-worker|data/build/build|docs/site/build|web/main|web/share/file/main)\\.(ts|tsx|mjs)$';
 
 const own = '^(graph|ingest|app|server|cli|web|data|docs|test)/';
 
