@@ -1,10 +1,11 @@
 /** The `expand`, `update` and `demo` commands with their options. */
 import type { Command } from 'commander';
+import { sourcesHelp } from './sources-help.ts';
 import { storeOption } from './store-option.ts';
 
 const commands = () => import('../commands/grow.ts');
 const jsonOption = ['--json', 'progress and result as JSON lines'] as const;
-const sourcesOption = ['--sources <names...>', 'which sources to ask (default: all)'] as const;
+const sourcesOption = ['--sources <names...>', sourcesHelp] as const;
 
 export function addGrowth(program: Command): void {
   program

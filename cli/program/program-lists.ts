@@ -1,5 +1,6 @@
 /** The `read`, `lists`, `check` and `prune` commands with their options. */
 import type { Command } from 'commander';
+import { sourcesHelp } from './sources-help.ts';
 import { storeOption } from './store-option.ts';
 
 export function addRead(program: Command): void {
@@ -73,7 +74,7 @@ export function addCheck(program: Command): void {
     .option('--format <format>', 'text, json, sarif or md', 'text')
     .option('--offline', 'use no network: only what is known and cached answers')
     .option('--refresh', 'ignore cached answers')
-    .option('--sources <names...>', 'which sources to ask (default: all)')
+    .option('--sources <names...>', sourcesHelp)
     .option('--allow-private', 'also ask private addresses')
     .option(...storeOption)
     .addHelpText(

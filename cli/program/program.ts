@@ -6,6 +6,7 @@ import { addQuestions } from './program-questions.ts';
 import { addReview, addWhyMerged } from './program-review.ts';
 import { addUpkeep } from './program-upkeep.ts';
 import { addWorkspaces } from './program-workspaces.ts';
+import { sourcesHelp } from './sources-help.ts';
 import { storeOption } from './store-option.ts';
 
 export function createProgram(version: string): Command {
@@ -85,10 +86,7 @@ function addIngest(program: Command): void {
     )
     .option('--limit <works>', 'most works to look up in all, those most cited by the lists first (default: 20000)')
     .option('--limit-per-paper <works>', 'most works to look up among those that one paper cites (default: all)')
-    .option(
-      '--sources <names...>',
-      'which sources to ask (openalex, crossref, datacite, s2, arxiv, dblp; default: all)',
-    )
+    .option('--sources <names...>', sourcesHelp)
     .option('--plan', 'only show the requests it would make, their cost and duration')
     .option('--json', 'progress and result as JSON lines')
     .addOption(new Option('--posted <file>', 'a list that was sent to the server').hideHelp())
@@ -134,10 +132,7 @@ function addResolve(program: Command): void {
     .option('--bibliography <file...>', 'further JSON Lines of papers to look things up in')
     .option('--offline', 'use no network: only the graph, the bundled collection and cached answers')
     .option('--refresh', 'ignore cached answers')
-    .option(
-      '--sources <names...>',
-      'which sources to ask (openalex, crossref, datacite, s2, arxiv, dblp; default: all)',
-    )
+    .option('--sources <names...>', sourcesHelp)
     .option('--json', 'one JSON object for each line')
     .option(...storeOption)
     .addHelpText('after', '\nExamples:\n  stemma resolve references.txt\n  pbpaste | stemma resolve - --json\n')
