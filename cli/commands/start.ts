@@ -26,7 +26,7 @@ export async function startCommand(
       list === undefined
         ? await demoPlan(stores)
         : await listsPlan([list], { bibliographies: [], names: true, online, bundledLookup: options.bundledLookup });
-    const report = await runPlan(stores, plan, { json: false, always: false, home: config.home });
+    const report = await runPlan(stores, plan, { json: false, always: false, home: config.home, isKillable: true });
     if (report !== null) {
       const told = online === null ? [] : describeOnline(report.online, online).map((line) => `${line}\n`);
       process.stderr.write(`${told.join('')}${describeReport(report)}`);

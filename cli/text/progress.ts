@@ -59,7 +59,8 @@ async function bars(): Promise<ProgressView> {
     barCompleteChar: '█',
     barIncompleteChar: '░',
     barsize: 32,
-    hideCursor: true,
+    // Changes no mode of the terminal, which a killed process could not restore.
+    linewrap: true,
     clearOnComplete: false,
     forceRedraw: true,
   });
