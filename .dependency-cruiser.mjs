@@ -117,7 +117,7 @@ export default {
       '^app/',
       '^(ingest|server|cli|web|data)/',
       'The server and the command line are built on the application, which assembles the rest.',
-      '^(ingest/(index|sources/source-names)|data/index)\\.ts$',
+      '^(ingest/(index|sources/source-names|read/entry/encoding)|data/index)\\.ts$',
     ),
     border(
       'server-uses-ingest-by-its-door',
