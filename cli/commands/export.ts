@@ -1,9 +1,14 @@
 /** `stemma export`: papers for reference managers, spreadsheets and graph tools, on standard output or into a file. */
 
+import { printable } from '../../app/printable.ts';
 import type { Overrides } from '../../app/session.ts';
-import type { Selection } from '../../graph/export/export-selection.ts';
+import { bibtexWarnings, transliterated } from '../../graph/export/bibtex-report.ts';
+import { parseExportFormat } from '../../graph/export/export-formats.ts';
+import { exportPapers } from '../../graph/export/export-papers.ts';
+import { exportSelection, type Selection, selectedEntries } from '../../graph/export/export-selection.ts';
 import { isStemmaError, StemmaError } from '../../graph/index.ts';
 import { writeWhole } from '../../ingest/index.ts';
+import { appendBibtex } from '../run/append-bibtex.ts';
 import { withEngine } from '../run/asking.ts';
 
 export interface ExportCommandOptions extends Overrides {
@@ -13,19 +18,44 @@ export interface ExportCommandOptions extends Overrides {
   readonly all?: boolean;
   readonly format: string;
   readonly output?: string;
+  readonly append?: string;
+  readonly transliterate?: boolean;
 }
 
 export async function exportCommand(options: ExportCommandOptions): Promise<void> {
-  const { exportSelection } = await import('../../graph/export/export-selection.ts');
-  const { parseExportFormat } = await import('../../graph/export/export-formats.ts');
-  const { exportPage } = await import('../run/export-page.ts');
   const format = options.format === 'html' ? null : wordOf(() => parseExportFormat(options.format));
   const selection = selectionOf(options);
-  const text = await withEngine(options, (engine) =>
-    format === null ? exportPage(engine, selection, new Date()) : exportSelection(engine, selection, format),
-  );
-  if (options.output === undefined) process.stdout.write(text);
-  else await writeWhole(options.output, text);
+  const isBibtex = format === 'bibtex' || format === 'biblatex';
+  const { append, output, transliterate = false } = options;
+  if (!isBibtex && (append !== undefined || transliterate))
+    throw new StemmaError('wrong-use', '--append and --transliterate need the format bibtex or biblatex.');
+  if (append !== undefined && output !== undefined)
+    throw new StemmaError('wrong-use', '--append and --output cannot be combined.');
+  const messages: string[] = [];
+  const warn = (message: string) => messages.push(message);
+  const checked = (bibtex: string) => {
+    const text = transliterate ? transliterated(bibtex) : bibtex;
+    messages.push(...bibtexWarnings(text));
+    return text;
+  };
+  await withEngine(options, async (engine) => {
+    if (format === null) {
+      const { exportPage } = await import('../run/export-page.ts');
+      return write(await exportPage(engine, selection, new Date(), warn), output);
+    }
+    if (append === undefined) {
+      const text = await exportSelection(engine, selection, format, undefined, warn);
+      return write(isBibtex ? checked(text) : text, output);
+    }
+    const papers = (await selectedEntries(engine, selection, { warn })).listed.map(({ paper }) => paper);
+    messages.unshift(...(await appendBibtex(engine, append, papers, (added) => checked(exportPapers(added, format)))));
+  });
+  for (const message of messages) process.stderr.write(printable(`${message}\n`));
+}
+
+async function write(text: string, file: string | undefined): Promise<void> {
+  if (file === undefined) process.stdout.write(text);
+  else await writeWhole(file, text);
 }
 
 /** An unknown format is wrong use of the command. */

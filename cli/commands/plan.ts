@@ -1,8 +1,10 @@
 /** `stemma plan`: what to read to understand a paper or topic, in stages and weeks, and why. */
+
 import { readFile } from 'node:fs/promises';
 import { printable } from '../../app/printable.ts';
 import { questionContext } from '../../graph/catalog/definition.ts';
 import { questions } from '../../graph/catalog/questions.ts';
+import { entriesOf } from '../../graph/export/entries.ts';
 import { type Engine, type Plan, StemmaError } from '../../graph/index.ts';
 import { writeWhole } from '../../ingest/index.ts';
 import { withEngine } from '../run/asking.ts';
@@ -35,7 +37,7 @@ export async function planCommand(options: PlanCommandOptions): Promise<void> {
     const text =
       format === undefined
         ? printable(`${planInWords(plan)}\n`)
-        : await exportPlan(plan, format, await engine.storedPapers(plannedIds(plan)), new Date());
+        : await exportPlan(plan, format, await entriesOf(engine, plannedIds(plan)), new Date());
     if (options.output === undefined) process.stdout.write(text);
     else await writeWhole(options.output, text);
   });

@@ -1,6 +1,7 @@
 /** `stemma export --format html`: papers as one page that works without Stemma, as the page's "Share" saves it. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { entriesOf } from '../../graph/export/entries.ts';
 import { exportPapers } from '../../graph/export/export-papers.ts';
 import { type Selection, selectedPapers } from '../../graph/export/export-selection.ts';
 import { bibtexById, fillViewer } from '../../graph/export/html-file.ts';
@@ -10,8 +11,13 @@ import { builtPageFolder, viewerName } from '../../server/page.ts';
 /** More papers cannot be told apart in a picture. */
 const mostPapers = 3000;
 
-export async function exportPage(engine: Engine, selection: Selection, now: Date): Promise<string> {
-  const { title, ids } = await selectedPapers(engine, selection, { isGraph: true });
+export async function exportPage(
+  engine: Engine,
+  selection: Selection,
+  now: Date,
+  warn?: (message: string) => void,
+): Promise<string> {
+  const { title, ids } = await selectedPapers(engine, selection, { isGraph: true, warn, limit: mostPapers / 2 });
   const papers = await engine.storedPapers(ids);
   if (papers.length > mostPapers) {
     throw new StemmaError('too-large', `A page holds ${mostPapers} papers; these are ${papers.length}.`, {
@@ -31,7 +37,7 @@ export async function exportPage(engine: Engine, selection: Selection, now: Date
     title,
     source: `Made with Stemma on ${now.toLocaleDateString('en', { dateStyle: 'long' })}`,
     graph,
-    bibtex: bibtexById(exportPapers(papers, 'bibtex', { title, citations: [] }), known),
+    bibtex: bibtexById(exportPapers(await entriesOf(engine, known), 'bibtex', { title, citations: [] }), known),
     picture: {
       kind: 'field',
       papers: graph.papers.map((_, at) => ({ at, side: 'field', parent: null, hidden: 0 })),

@@ -18,7 +18,7 @@ import type { Meaning } from '../questions/names.ts';
 import type { ReadOptions } from '../questions/read-question.ts';
 import type { Understanding } from '../questions/understand.ts';
 import type { CountedPaper, GraphStore, Page } from '../store/graph-store.ts';
-import type { Bibliography, LibraryView } from './library-view.ts';
+import type { Bibliography, LibraryView, VersionEvidence } from './library-view.ts';
 import type { ScopeLimits } from './memory/scope.ts';
 import type { CompareQuery } from './queries/compare/compare.ts';
 import type { CompareListsQuery } from './queries/compare/compare-lists.ts';
@@ -67,6 +67,8 @@ export interface Engine {
   compareLists(query: Pick<CompareListsQuery, 'lists'> & Partial<CompareListsQuery>): Promise<ComparedLists>;
   /** A reading list as the bibliography that its owner wrote; null for other lists, and without the library. */
   bibliography(list: string): Bibliography | null;
+  /** What the library knows of the versions of papers, by id; nothing without a library. */
+  versionEvidence(ids: readonly string[]): ReadonlyMap<string, VersionEvidence>;
   /** Papers as they are stored, in the given order, each once; for exports. */
   storedPapers(ids: readonly string[]): Promise<readonly CountedPaper[]>;
   search(query: string, limit: number): Promise<readonly Paper[]>;

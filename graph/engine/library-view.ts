@@ -1,6 +1,6 @@
 /** What the library says, for answers that show it. A machine that does not ingest has none, and leaves it out. */
 import type { Identifiers } from '../model/identifiers.ts';
-import type { PaperRecord } from '../model/paper.ts';
+import type { PaperRecord, ReferenceString } from '../model/paper.ts';
 import type { MatchEvidence } from '../model/reading-list.ts';
 
 export interface LibraryView {
@@ -9,21 +9,36 @@ export interface LibraryView {
   evidenceOf(list: string): ReadonlyMap<string, MatchEvidence>;
   /** What a list says that is a bibliography; null for other lists. */
   bibliography(list: string): Bibliography | null;
+  /** By id; imported papers have none. */
+  versionEvidence(papers: readonly string[]): ReadonlyMap<string, VersionEvidence>;
+}
+
+export type PrintedReference = Pick<ReferenceString, 'raw' | 'title' | 'authors' | 'year' | 'venue' | 'identifiers'>;
+
+/** What is known of the versions of one work. */
+export interface VersionEvidence {
+  readonly records: readonly PaperRecord[];
+  /** How other papers cite it. */
+  readonly references: readonly PrintedReference[];
+  /** The identifiers by which lines of lists name it. */
+  readonly listed: readonly Identifiers[];
 }
 
 /** A bibliography as its owner wrote it. */
 export interface Bibliography {
   /** "bibtex", "ris", "csl-json": the format of its text. */
   readonly format: string;
-  /** In the order of its text; one entry several times where it is in several collections. */
+  /** In the order of its text. */
   readonly references: readonly OwnReference[];
-  /** Its text, unchanged but for identifiers put into entries that have none, by the entry's line. */
-  completed(found: ReadonlyMap<number, Pick<Identifiers, 'doi' | 'arxiv'>>): string;
+  /** Its text, unchanged but for identifiers put into entries that have none. */
+  completed(found: ReadonlyMap<OwnReference, Pick<Identifiers, 'doi' | 'arxiv'>>): string;
 }
 
 export interface OwnReference {
-  /** The key of its entry in the list. */
-  readonly entry: string;
+  /** The keys of its entries in the list: one for each collection that it is in. */
+  readonly entries: readonly string[];
+  /** As written. Entries may share a line. */
+  readonly raw: string;
   /** From 1. */
   readonly line: number;
   readonly citationKey: string | null;

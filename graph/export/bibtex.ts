@@ -77,7 +77,22 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
     // The name of a month is a macro, which styles print in their own way.
     return [`  ${name} = ${name === 'month' && months.includes(value) ? value : `{${value}}`},\n`];
   });
-  return `@${type}{${item.id},\n${lines.join('')}}\n`;
+  const missing = missingFields(type, venueField, new Set(fields.flatMap(([name, value]) => (value ? [name] : []))));
+  return `@${type}{${item.id},\n${lines.join('')}}\n${missing.length === 0 ? '' : `% Missing: ${missing.join(', ')}\n`}`;
+}
+
+/** The fields that the standard styles require and the entry lacks. Types without any need a title, and an author or a URL. */
+function missingFields(type: string, venueField: string, present: ReadonlySet<string>): string[] {
+  const required = ['misc', 'online', 'dataset', 'software'].includes(type)
+    ? [['author', 'editor', 'url'], ['title']]
+    : [
+        ['author', 'editor'],
+        ['title'],
+        [venueField],
+        ...(type === 'incollection' ? [['publisher']] : []),
+        ['year', 'date'],
+      ];
+  return required.filter((names) => !names.some((name) => present.has(name))).map(([name]) => name!);
 }
 
 /** Behind the others, those that are not among them. */

@@ -1,18 +1,24 @@
 /** Exports what is asked for: papers by name, those of an answer or of a reading list, or all. */
 import {
+  type Answered,
   answeredPapers,
   answerOf,
-  ask,
-  type CountedPaper,
+  askTyped,
+  type Bibliography,
+  bounds,
   type Engine,
   foundPapers,
+  type ListAnswer,
   namedPaper,
   nextTurn,
   parseIdentifier,
   StemmaError,
+  understandText,
 } from '../index.ts';
-import type { ExportFormat } from './export-formats.ts';
-import { exportList, idsIn } from './export-list.ts';
+import { someOf } from './bibtex-report.ts';
+import { entriesOf } from './entries.ts';
+import { type ExportFormat, referenceFormats } from './export-formats.ts';
+import { completedText, idsIn, type Listed, listedEntries } from './export-list.ts';
 import { exportPapers, graphFormats } from './export-papers.ts';
 
 export type Selection =
@@ -24,19 +30,94 @@ export type Selection =
   | { readonly list: string }
   | { readonly all: true };
 
-/** @throws StemmaError `not-found`, `ambiguous`; `bad-input` for a question that is not understood */
+export interface SelectOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** Is told what the export leaves out. */
+  readonly warn?: ((message: string) => void) | undefined;
+}
+
+/**
+ * @param warn is told what the export leaves out; BibTeX also says it in a comment at its end
+ * @throws StemmaError `not-found`, `ambiguous`; `bad-input` for a question that is not understood
+ */
 export async function exportSelection(
   engine: Engine,
   selection: Selection,
   format: ExportFormat,
   signal?: AbortSignal,
+  warn?: SelectOptions['warn'],
 ): Promise<string> {
-  const list = 'list' in selection ? await exportList(engine, selection.list, format) : null;
-  if (list !== null) return list;
-  const { title, ids } = await selectedPapers(engine, selection, { signal, isGraph: graphFormats.has(format) });
-  const papers: readonly CountedPaper[] = await engine.storedPapers(ids);
-  const citations = graphFormats.has(format) ? await engine.store.citationsAmong(papers.map(({ id }) => id)) : [];
-  return exportPapers(papers, format, { title, citations });
+  if (!referenceFormats.has(format)) {
+    const isGraph = graphFormats.has(format);
+    const { title, ids } = await selectedPapers(engine, selection, { signal, warn, isGraph });
+    const papers = await engine.storedPapers(ids);
+    const citations = isGraph ? await engine.store.citationsAmong(papers.map(({ id }) => id)) : [];
+    return exportPapers(papers, format, { title, citations });
+  }
+  const warnings: string[] = [];
+  const { listed, own } = await selectedEntries(engine, selection, {
+    signal,
+    warn: (message) => warnings.push(message),
+  });
+  const family = format === 'biblatex' ? 'bibtex' : format;
+  if (own?.format === family) return completedText(own, listed);
+  for (const message of warnings) warn?.(message);
+  const collections = new Map(listed.map(({ paper, items }) => [paper.id, items.map(({ section }) => section)]));
+  const text = exportPapers(
+    listed.map(({ paper }) => paper),
+    format,
+    { collections },
+  );
+  return family === 'bibtex' ? text + warnings.map((message) => `\n% ${message}\n`).join('') : text;
+}
+
+/** The entries of a bibliography of these papers, and the user's own bibliography if that is what is selected. */
+export async function selectedEntries(
+  engine: Engine,
+  selection: Selection,
+  options: SelectOptions,
+): Promise<{ readonly listed: readonly Listed[]; readonly own: Bibliography | null }> {
+  if ('list' in selection) {
+    const [list, own] = [await engine.list(selection.list), engine.bibliography(selection.list)];
+    const listed = await listedEntries(engine, list, own);
+    const exported = new Set(listed.flatMap(({ items }) => items));
+    warnOfOpenLines(
+      list.items.filter((item) => !exported.has(item)),
+      options,
+    );
+    return { listed, own };
+  }
+  const { ids } = await selectedPapers(engine, selection, { ...options, isGraph: false });
+  const papers = await entriesOf(engine, ids, options.signal);
+  return { listed: papers.map((paper) => ({ paper, own: undefined, items: [] })), own: null };
+}
+
+function warnOfOpenLines(items: ListAnswer['items'], { warn }: SelectOptions): void {
+  const open = items.filter(({ status }) => status === 'unresolved' || status === 'ambiguous').map(({ line }) => line);
+  if (open.length > 0)
+    warn?.(
+      `Left out because no paper is matched: ${open.length === 1 ? 'line' : 'lines'} ${someOf(open)} of the list.`,
+    );
+}
+
+/** Answers cut their lists for display. An export has all papers, unless the question says how many. */
+async function wholeAnswer(
+  engine: Engine,
+  text: string,
+  thisYear: number,
+  limit: number,
+  { signal, warn }: SelectOptions,
+): Promise<Answered> {
+  const understood = await understandText(engine, text, { thisYear, ...(signal === undefined ? {} : { signal }) });
+  if (!('question' in understood)) return answerOf(understood);
+  const { question, said } = understood;
+  const isList = question.ask === 'descendants' || question.ask === 'ancestors' || question.ask === 'paper';
+  if (!isList || question.limit !== undefined) return askTyped(engine, question, signal);
+  const whole = await askTyped(engine, { ...question, limit }, signal);
+  const cut = 'truncated' in whole.answer ? whole.answer.truncated : null;
+  if (cut !== null)
+    warn?.(`Only ${cut.shown} of ${cut.total} papers are exported. Ask for fewer years at a time to get the others.`);
+  return { ...whole, said };
 }
 
 /**
@@ -46,16 +127,22 @@ export async function exportSelection(
 export async function selectedPapers(
   engine: Engine,
   selection: Selection,
-  { signal, isGraph }: { readonly signal?: AbortSignal | undefined; readonly isGraph: boolean },
+  {
+    signal,
+    warn,
+    isGraph,
+    limit = bounds.limit,
+  }: SelectOptions & { readonly isGraph: boolean; readonly limit?: number },
 ): Promise<{ readonly title: string; readonly ids: readonly string[] }> {
   if ('papers' in selection) return { title: 'Papers', ids: await idsOfNames(engine, selection.papers, signal) };
   if ('question' in selection) {
     const { question, thisYear } = selection;
-    const answered = answerOf(await ask(engine, question, { thisYear, ...(signal === undefined ? {} : { signal }) }));
+    const answered = await wholeAnswer(engine, question, thisYear, limit, { signal, warn });
     return { title: answered.said, ids: isGraph ? answeredPapers(answered) : foundPapers(answered) };
   }
   if ('list' in selection) {
     const { title, items } = await engine.list(selection.list);
+    warnOfOpenLines(items, { warn });
     return { title, ids: idsIn({ items }) };
   }
   const ids: string[] = [];

@@ -67,10 +67,12 @@ function latinWords(text: string): string[] {
 
 let anyAscii: ((text: string) => string) | undefined;
 
+/** Loads its tables, 500 kB, on first use. */
+export function toAscii(text: string): string {
+  anyAscii ??= (createRequire(import.meta.url)('any-ascii') as typeof import('any-ascii')).default;
+  return anyAscii(text);
+}
+
 function transliterated(text: string): string {
-  return text.replace(/(?:[^\P{L}\p{Script=Latin}]\p{M}*)+/gu, (word) => {
-    // Loaded on first use: its tables are 500 kB.
-    anyAscii ??= (createRequire(import.meta.url)('any-ascii') as typeof import('any-ascii')).default;
-    return anyAscii(word).slice(0, maxTransliterated);
-  });
+  return text.replace(/(?:[^\P{L}\p{Script=Latin}]\p{M}*)+/gu, (word) => toAscii(word).slice(0, maxTransliterated));
 }

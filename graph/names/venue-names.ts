@@ -173,8 +173,42 @@ const none =
   /^(?:(?:url|accessed|available|https?|www|retrieved|online|personal communication|private communication|submitted|unpublished|manuscript|white paper|tech|technical report|ph ?d|master|masters|doctoral|u s patent|r package|springer|addison|morgan kaufmann|prentice|mcgraw|o ?reilly|oreilly|(?:john )?wiley|(?:\w+ )?(?:university|mit|academic|microsoft|crc) press|apress|pearson|elsevier|north holland|manning|chapman and hall|macmillan|hafner|morgan (?:and )?claypool|computer science press|digital press|us patent|united states patent|google patents|research report|res rep|working paper|white paper|internet draft|product (?:brief|page)|blog post|department of|ibm (?:tech|corp)|oracle (?:corp|white)|sun microsystems|eppinger)\b.*|draft|press|edition|ed|tr|group|part|pub|std|ann|stat|inform|real|x technical|s m thesis|github|google|viewed|association|applications|verification|berkeley|cambridge|princeton|san francisco|comm|commun|communications?|trans|transactions|j|journal|technical|report|comput|distrib|princ|dist|op|doc|u s)$/;
 const longestName = 80;
 
+/** The words and acronyms by which a known venue is found; none for other names. */
+export function spellingsOf(name: string): readonly string[] {
+  const venue = known.find((one) => one.name === name);
+  return venue === undefined ? [] : [...venue.inFull.flat(), ...venue.short, ...venue.alone];
+}
+
+/** Whether two printed venues have one name, one abbreviates the other word for word, or is its acronym. */
+export function isSameVenue(a: string, b: string): boolean {
+  if (a === b) return true;
+  // References name the conference VLDB for its journal.
+  const [one, other] = [a, b].map((printed) => venueName(printed)?.replace('PVLDB', 'VLDB'));
+  if (one === undefined || other === undefined) return false;
+  if (one === other) return true;
+  const [short, long] = [one, other]
+    .sort((x, y) => x.length - y.length)
+    .map((name) =>
+      fold(name)
+        .split(' ')
+        .filter((word) => !small.test(word)),
+    ) as [string[], string[]];
+  if (short.length === long.length)
+    return short.every((word, at) => long[at]!.startsWith(word.replace(/^natl$/, 'nat')));
+  return long.length > 2 && short.join() === long.map((word) => word[0]).join('');
+}
+
+const named = new Map<string, string | null>();
+const maxRemembered = 5_000;
+
 /** null when the text names no venue. */
 export function venueName(printed: string): string | null {
+  if (named.size > maxRemembered) named.clear();
+  if (!named.has(printed)) named.set(printed, findName(printed));
+  return named.get(printed) ?? null;
+}
+
+function findName(printed: string): string | null {
   const plain = printed.replace(/[{}]/g, '');
   const words = fold(plain).split(' ').slice(0, 40);
   const telling = words.filter((word) => !small.test(word));

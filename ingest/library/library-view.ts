@@ -7,6 +7,7 @@ export function viewOf(library: Library): LibraryView {
   return {
     recordsOf: (paper) => library.papers.recordsOf(paper),
     evidenceOf: (list) => new Map(library.lists.entries(list).map(({ key, evidence }) => [key, evidence])),
+    versionEvidence: (papers) => library.papers.versionEvidence(papers),
     bibliography: (id) => {
       const found = library.lists.find(id);
       return found === undefined ? null : ownBibliography(found.list);

@@ -1,5 +1,6 @@
 /** A list of the library as the bibliography that its owner wrote, read again from its text. */
 import type { Bibliography } from '../../graph/engine/library-view.ts';
+import { groupBy } from '../../graph/model/group-by.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { completeBibliography } from '../read/complete-bibliography.ts';
 import { storedFormat, textFormats } from '../read/formats.ts';
@@ -11,11 +12,12 @@ export function ownBibliography(list: ReadingList): Bibliography | null {
   const format = storedFormat(list);
   if (textFormats[format].hasRecords !== true) return null;
   const { items } = readListText(text, { name: title, format });
-  const references = items.flatMap(({ key, line, mentions: [mention] }) =>
-    mention?.record === undefined
+  const references = [...groupBy(items, ({ mentions }) => mentions[0])].flatMap(([mention, own]) => {
+    const { record, raw = '', citationKey = null } = mention ?? {};
+    return record === undefined
       ? []
-      : [{ entry: key, line, citationKey: mention.citationKey ?? null, record: mention.record }],
-  );
+      : [{ entries: own.map(({ key }) => key), line: own[0]!.line, raw, citationKey, record }];
+  });
   const isZotero = format === 'csl-json' && /"itemType"\s*:/.test(text);
   return {
     format: isZotero ? 'zotero' : format,

@@ -8,6 +8,7 @@ import { combineInfluence } from '../works/influence.ts';
 import { confidenceOf } from '../works/merge-forms.ts';
 import type { ImportRows } from './import-rows.ts';
 import { KeyRows } from './key-rows.ts';
+import { versionEvidence } from './version-evidence.ts';
 import type { WorkRows } from './work-rows.ts';
 
 /** All that a graph keeps of some papers. */
@@ -56,6 +57,10 @@ export class PaperEvidence {
       [paper],
     );
     return rows.map(([body]) => ({ ...(JSON.parse(body) as SourceRecord), paper }));
+  }
+
+  versionEvidence(ids: readonly string[]) {
+    return versionEvidence(this.#connection, ids);
   }
 
   /** The reference list of a paper: the strings of all its records, by record key and order. */

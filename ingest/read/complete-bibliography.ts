@@ -9,15 +9,26 @@ interface Insertion {
   readonly text: string;
 }
 
-/** @param found by the line on which the entry begins */
-export function completeBibliography(text: string, format: string, found: ReadonlyMap<number, Found>): string {
+/** @param found by entry, in the order of the text: the line on which it begins, and its own text */
+export function completeBibliography(
+  text: string,
+  format: string,
+  found: ReadonlyMap<{ readonly line: number; readonly raw: string }, Found>,
+): string {
   const insert = { bibtex: intoBibtex, ris: intoRis, 'csl-json': intoJson }[format];
   if (insert === undefined || found.size === 0) return text;
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
   const starts = lineStarts(text);
-  const insertions = [...found].flatMap(([line, identifiers]) => {
-    const start = starts[line - 1];
-    return start === undefined ? [] : (insert(text, start, identifiers, lineEnd) ?? []);
+  let passed = 0;
+  const insertions = [...found].flatMap(([{ line, raw }, identifiers]) => {
+    const [head = '', second] = raw.split('\n', 2);
+    const from = Math.max(passed, starts[line - 1] ?? text.length);
+    // An entry of several lines is the last to begin on its first line.
+    const start = second === undefined ? text.indexOf(head, from) : text.lastIndexOf(head, (starts[line] ?? 0) - 1);
+    // An entry with an empty or unreadable field would have that field twice.
+    if (start < from || /[,\s](?:doi|eprint)\s*=|"DOI"\s*:/i.test(raw)) return [];
+    passed = start + 1;
+    return insert(text, start, identifiers, lineEnd) ?? [];
   });
   let completed = '';
   let copied = 0;
@@ -67,7 +78,7 @@ function intoJson(text: string, start: number, { doi, arxiv }: Found): Insertion
   return { at, text: written.join('') };
 }
 
-/** A line ends as in the text that was read: with `\n`, `\r\n` or `\r`. */
+/** A line ends as in the text that was read: with `\n`, or with `\r` in a text that has none. */
 function lineStarts(text: string): number[] {
-  return [0, ...[...text.matchAll(/\r\n?|\n/g)].map(({ 0: end, index }) => index + end.length)];
+  return [0, ...[...text.matchAll(text.includes('\n') ? /\n/g : /\r/g)].map(({ 0: end, index }) => index + end.length)];
 }

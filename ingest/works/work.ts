@@ -11,11 +11,11 @@ import {
 } from '../../graph/model/identifiers.ts';
 import type { Author, PaperType, ReferencesStatus, StoredPaper } from '../../graph/model/paper.ts';
 import type { SourceRecord } from '../evidence.ts';
-import { isDecorated, withoutMarkup } from '../titles.ts';
+import { isDecorated, withoutFormatting } from '../titles.ts';
 import type { Form } from './forms.ts';
 import { combineNotes, combinePrint } from './notes.ts';
 import { chooseId } from './paper-id.ts';
-import { typeOfPrintedVenue } from './printed-venue.ts';
+import { typeOfPrintedVenue } from '../../graph/names/printed-venue.ts';
 
 export interface Work {
   readonly paper: StoredPaper;
@@ -71,7 +71,7 @@ function fullPaper(
   const cited = most(own.map(({ reportedCitationCount }) => reportedCitationCount ?? null));
   return {
     id: chooseId(identified, preferred.titleId),
-    title: withoutMarkup(first.title).replace(/\s+/g, ' ').trim(),
+    title: withoutFormatting(first.title),
     shortNames: [...new Set(own.flatMap(({ shortNames }) => shortNames))],
     year: earliest(own.map(({ year }) => year)),
     publishedOn: earliestDate(own),
@@ -106,9 +106,7 @@ function stubPaper(forms: readonly Form[], preferred: Form, isOwned: (key: strin
   const type = venue !== null ? typeOfPrintedVenue(venue) : authors.length === 0 && hasLink ? 'webpage' : 'document';
   return {
     id: chooseId(identified, preferred.titleId),
-    title: withoutMarkup(mostFrequent(plainest(printedTitles)) ?? '')
-      .replace(/\s+/g, ' ')
-      .trim(),
+    title: withoutFormatting(mostFrequent(plainest(printedTitles)) ?? ''),
     shortNames: [],
     year: usualYear(forms),
     publishedOn: null,

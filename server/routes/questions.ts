@@ -1,7 +1,9 @@
 /** A route for each question of the catalog, and the routes that ask one of them about papers given by id. */
+
 import { z } from 'zod';
 import { inputSchema, type QuestionDefinition, questionContext, type Shape } from '../../graph/catalog/definition.ts';
 import { questions } from '../../graph/catalog/questions.ts';
+import { entriesOf } from '../../graph/export/entries.ts';
 import { exportPlan, planFormatInfo, planFormats, plannedIds } from '../../graph/export/export-plan.ts';
 import type { LineageDirection } from '../../graph/index.ts';
 import { type AnyRoute, FileReply, type RouteContext, route } from '../http/route.ts';
@@ -61,7 +63,7 @@ const planRoute = route({
     const answer = await plan.handle(input, questionContext(engine, signal));
     const format = planFormat.parse(wanted);
     if (format === 'json') return answer;
-    const text = await exportPlan(answer, format, await engine.storedPapers(plannedIds(answer)), new Date());
+    const text = await exportPlan(answer, format, await entriesOf(engine, plannedIds(answer)), new Date());
     const { mediaType, extension } = planFormatInfo[format];
     return new FileReply(text, mediaType, `reading-plan.${extension}`);
   },

@@ -1,6 +1,6 @@
 /** One line of a bibliography file: a paper with its printed reference list, as `data/README.md` describes it. */
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
-import { type PaperType, paperTypes } from '../../../graph/model/paper.ts';
+import { paperTypes } from '../../../graph/model/paper.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import { readInfluence, readNotes, readVenue } from './line-notes.ts';
 import { text, texts, year } from './line-values.ts';
@@ -30,8 +30,6 @@ interface Line extends Readonly<Record<string, unknown>> {
   readonly references?: unknown;
 }
 
-const types: ReadonlySet<string> = new Set(paperTypes);
-
 /**
  * @param value a parsed JSON line
  * @param source the source's name; keys become `source:key`
@@ -56,10 +54,9 @@ export function readBibliographyLine(value: unknown, source: string): Bibliograp
       source,
       title,
       authors: texts(line.authors).map((name) => ({ name })),
-      year: year(line.year),
       publishedOn: null,
-      ...readVenue(line),
-      type: typeof line.type === 'string' && types.has(line.type) ? (line.type as PaperType) : 'document',
+      ...readVersion(line),
+      ...(line.doiVersion instanceof Object ? { doiVersion: readVersion(line.doiVersion as Line) } : {}),
       abstract: null,
       identifiers,
       url: text(line.url),
@@ -81,6 +78,14 @@ export function readBibliographyLine(value: unknown, source: string): Bibliograp
       return references;
     },
     links: texts(line.links),
+  };
+}
+
+function readVersion(line: Line): NonNullable<SourceRecord['doiVersion']> {
+  return {
+    year: year(line.year),
+    ...readVenue(line),
+    type: paperTypes.find((type) => type === line.type) ?? 'document',
   };
 }
 

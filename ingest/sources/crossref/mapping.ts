@@ -12,6 +12,7 @@ import {
   type MappingContext,
   plausibleYear,
   printDetails,
+  statedAuthor,
   toAuthor,
   yearInText,
 } from '../shared/record-parts.ts';
@@ -152,8 +153,7 @@ function titleOf({ title, subtitle }: Work): string | null {
 }
 
 function authorOf({ given, family, name, suffix, ORCID }: Work['author'][number]): Author[] {
-  const person = [given, family, suffix].map((part) => plainText(part)).filter((part) => part !== null);
-  return toAuthor(person.length > 0 ? person.join(' ') : plainText(name), ORCID);
+  return statedAuthor({ given, family, suffix, literal: name }, ORCID);
 }
 
 /** `issued` is the earliest of the others; `created` is when the DOI was registered, decades late for old papers. */

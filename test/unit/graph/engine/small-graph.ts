@@ -228,5 +228,6 @@ const records = [
 export const smallLibrary: LibraryView = {
   recordsOf: (paper) => records.filter((record) => record.paper === paper),
   evidenceOf: () => new Map([['entry-1#00000000', { rule: 't', query: 'The Part-Time Parliament', candidates: [] }]]),
+  versionEvidence: () => new Map(),
   bibliography: () => null,
 };

@@ -120,7 +120,7 @@ describe('BibTeX', () => {
 
   it('loses no field of a paper without year, author, venue or title', () => {
     const bare = storedPaper({ id: 'title:0', title: '', year: null, authors: [], type: 'document' });
-    expect(exportPapers([bare], 'bibtex')).toBe('@misc{anonnd,\n}\n');
+    expect(exportPapers([bare], 'bibtex')).toBe('@misc{anonnd,\n}\n% Missing: author, title\n');
   });
 
   it('reads back in citation-js as the data that went in', () => {

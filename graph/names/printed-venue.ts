@@ -1,5 +1,5 @@
 /** What kind of publication the venue in a reference string stands for. Strings abbreviate freely, so only plain words count. */
-import type { PaperType } from '../../graph/model/paper.ts';
+import type { PaperType } from '../model/paper.ts';
 
 /** First match wins. */
 const kinds: readonly (readonly [RegExp, PaperType])[] = [

@@ -1,0 +1,31 @@
+/** Papers as the entries of a bibliography. */
+import { type Engine, nextTurn, type StoredPaper } from '../index.ts';
+import type { Version } from './version/choose-record.ts';
+import { citedVersion } from './version/cited-version.ts';
+
+const batchSize = 500;
+
+export async function entriesOf(engine: Engine, ids: readonly string[], signal?: AbortSignal): Promise<StoredPaper[]> {
+  const papers = await engine.storedPapers(ids);
+  return citedVersions(
+    engine,
+    papers.map((paper) => [paper]),
+    signal,
+  );
+}
+
+/** @param papers each with the user's own entry for it, if that is the version to describe */
+export async function citedVersions(
+  engine: Engine,
+  papers: readonly (readonly [paper: StoredPaper, entry?: Version | undefined])[],
+  signal?: AbortSignal,
+): Promise<StoredPaper[]> {
+  const versions: StoredPaper[] = [];
+  for (let start = 0; start < papers.length; start += batchSize) {
+    await nextTurn(signal);
+    const batch = papers.slice(start, start + batchSize);
+    const evidence = engine.versionEvidence(batch.map(([{ id }]) => id));
+    versions.push(...batch.map(([paper, entry]) => citedVersion(paper, evidence.get(paper.id), entry)));
+  }
+  return versions;
+}

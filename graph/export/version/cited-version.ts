@@ -1,0 +1,146 @@
+/**
+ * A paper as an entry of a bibliography. The graph shows a work, with its earliest year and its best identifier; an entry
+ * describes one version, so venue, year, pages and DOI come from one record, completed by the references to that version.
+ */
+import type { VersionEvidence } from '../../engine/library-view.ts';
+import type { Identifiers } from '../../model/identifiers.ts';
+import type { PrintDetails, StoredPaper } from '../../model/paper.ts';
+import { isSameVenue } from '../../names/venue-names.ts';
+import { venueTitle } from '../../names/venue-titles.ts';
+import { completed, isOwn, publishedTypes, rankedRecords, type Version } from './choose-record.ts';
+import {
+  agreed,
+  namesInTitle,
+  type ReadReference,
+  readReference,
+  usualAuthors,
+  usualImprint,
+} from './from-references.ts';
+import { type Imprint, readInstitution, withoutYear } from './imprint.ts';
+
+const noEvidence: VersionEvidence = { records: [], references: [], listed: [] };
+
+/** @param entry of the user's bibliography, to describe in place of any other version; what it says is never changed */
+export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noEvidence, entry?: Version): StoredPaper {
+  const records = rankedRecords(paper, evidence);
+  const references = evidence.references.map(readReference);
+  const isUsers = entry !== undefined || (records.length > 0 && isOwn(records[0]!));
+  const first = entry ?? records[0];
+  const stated = first === undefined ? fromReferences(paper, references) : completed(first, records);
+  const tidy = isUsers ? stated : tidied(stated);
+  const imprints = references.filter((reference) => isOfVersion(reference, tidy)).map(({ imprint }) => imprint);
+  const version = isUsers ? tidy : withFullVenue(tidy, imprints);
+  const { title, authors, year, publishedOn, venue, type, url } = version;
+  const titles = [...records, ...references].flatMap((other) => other.title ?? []);
+  const properNames = [...(version.print?.properNames ?? []), ...namesInTitle(title, titles, paper.abstract)];
+  const more = entry === undefined ? { ...personalFields(paper), ...version.print?.more } : (entry.print?.more ?? {});
+  return {
+    ...paper,
+    ...{ title, authors: authors.length > 0 ? authors : paper.authors, year, publishedOn, venue, type, url },
+    identifiers: identifiersOf(version, paper, records, references),
+    print: { ...agreedPrint(version, imprints), ...version.print, properNames, more },
+  };
+}
+
+/** Tags and notes count whichever version they were written for. */
+function personalFields({ print }: StoredPaper): PrintDetails['more'] {
+  return Object.fromEntries(
+    Object.entries(print?.more ?? {}).filter(([name]) => name === 'keywords' || name === 'annotation'),
+  );
+}
+
+/** A paper without a record. The lines of lists that name it are no references: their words after the title are comments. */
+function fromReferences(paper: StoredPaper, references: readonly ReadReference[]): Version {
+  if (references.length === 0) return paper;
+  const imprint = usualImprint(references.filter(({ year }) => year === paper.year));
+  const { doi: _, ...identifiers } = paper.identifiers;
+  const type = imprint?.type ?? (paper.type === 'webpage' ? 'webpage' : 'document');
+  return {
+    ...paper,
+    authors: usualAuthors(references) ?? [],
+    type,
+    venue: imprint?.venue || null,
+    identifiers,
+    url: publishedTypes.has(type) ? null : (agreed(references.map((one) => one.imprint.url)) ?? null),
+    print: type === 'report' || type === 'thesis' ? known({ issue: imprint?.issue, genre: imprint?.genre }) : {},
+  };
+}
+
+/** Moves years, numbers and the kind of a report out of the venue. */
+function tidied(version: Version): Version {
+  const { venue, type, print, identifiers } = version;
+  if (venue === null) return version;
+  if (/^(?:arxiv|corr)\b/i.test(venue))
+    return { ...version, type: 'article', venue: identifiers.arxiv === undefined ? 'arXiv' : null };
+  if ((type === 'report' || type === 'thesis') && /\d|report|paper|thesis|dissertation/i.test(venue)) {
+    const { venue: institution, issue, genre } = readInstitution(venue, type);
+    return { ...version, venue: institution || null, print: { ...known({ issue, genre }), ...print } };
+  }
+  // A remark in brackets names another version.
+  const name = venue.replace(/ \((?:[^()]*(?:\d|report|version|\bTR\b)[^()]*)\)$/, '');
+  if (type === 'paper-conference') return { ...version, venue: withoutYear(name) || null };
+  if (type !== 'article-journal') return version;
+  const numbers = print?.volume === undefined ? /^(.+) ((?:[A-Z]+-)?\d{1,3})(?:\((\d+)\))?$/.exec(name) : null;
+  const [, journal = name, volume, issue] = numbers ?? [];
+  return {
+    ...version,
+    venue: journal.replace(` ${version.year}`, ''),
+    print: { ...known({ volume, issue }), ...print },
+  };
+}
+
+function isOfVersion({ year, imprint, identifiers }: ReadReference, version: Version): boolean {
+  const volume = version.print?.volume;
+  const { doi } = version.identifiers;
+  if (doi !== undefined && identifiers.doi !== undefined) return identifiers.doi === doi;
+  const isSameTime =
+    volume === undefined || imprint.volume === undefined ? year === version.year : volume === imprint.volume;
+  return isSameTime && version.venue !== null && isSameVenue(version.venue, imprint.venue);
+}
+
+/** An abbreviated venue gets its known title, else the title that the references spell out. */
+function withFullVenue(version: Version, imprints: readonly Imprint[]): Version {
+  const { venue, year, type } = version;
+  if (venue === null || !['paper-conference', 'article-journal', 'document'].includes(type)) return version;
+  const ordinal = /\b\d+(?:st|nd|rd|th)\b/.exec(venue)?.[0] ?? agreed(imprints.map((imprint) => imprint.ordinal));
+  const title = venueTitle(venue, year, ordinal);
+  // Journals bear the names of conferences too: "IEEE Security & Privacy".
+  const isJournal = type === 'article-journal' && version.print?.volume !== undefined;
+  if (title !== null && !(isJournal && title.type !== type)) return { ...version, ...title };
+  const spelled = imprints.map((imprint) => imprint.venue).filter((name) => name.length > 2 * venue.length + 10);
+  return type === 'paper-conference' && !venue.includes(' ')
+    ? { ...version, venue: agreed(spelled) ?? venue }
+    : version;
+}
+
+function agreedPrint({ type }: Version, imprints: readonly Imprint[]): PrintDetails {
+  const of = (field: 'volume' | 'issue' | 'pages') => agreed(imprints.map((imprint) => imprint[field]));
+  if (type === 'article-journal') return known({ volume: of('volume'), issue: of('issue'), pages: of('pages') });
+  if (type === 'report') return known({ issue: of('issue') });
+  return type === 'paper-conference' || type === 'chapter' ? known({ pages: of('pages') }) : {};
+}
+
+/** A DOI that no record has counts unless the references that print it describe another version. */
+function identifiersOf(
+  version: Version,
+  paper: StoredPaper,
+  records: readonly Version[],
+  references: readonly ReadReference[],
+): Identifiers {
+  const { arxiv, doi: ofWork } = paper.identifiers;
+  const printing = references.filter(({ identifiers }) => identifiers.doi !== undefined);
+  const isVague = ({ imprint, year }: ReadReference) =>
+    (imprint.venue === '' || version.venue === null) && (year ?? version.year) === version.year;
+  const printed = printing
+    .filter((one) => isVague(one) || isOfVersion(one, version))
+    .map(({ identifiers }) => identifiers.doi);
+  const doi = printing.length === 0 ? ofWork : agreed(printed);
+  const isOthers = records.some(({ identifiers }) => identifiers.doi === doi);
+  return { ...known({ arxiv, doi: isOthers ? undefined : doi }), ...version.identifiers };
+}
+
+function known(fields: Readonly<Record<string, string | undefined>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(fields).filter((field): field is [string, string] => field[1] !== undefined),
+  );
+}
