@@ -21,6 +21,7 @@ export { openLibrary } from './library/open-library.ts';
 export { keepPosted, type PostedList, postedFiles, readPosted, removePosted } from './library/posted-lists.ts';
 export type { Stores } from './library/stores.ts';
 export { migrateNeo4j } from './library/upgrade/former-neo4j.ts';
+export { openBibtexFile } from './pipeline/bibtex-file.ts';
 export { acceptFindings, splitAccepted } from './pipeline/check/accepted.ts';
 export { type CheckReport, type CheckRequest, checkList } from './pipeline/check/check-list.ts';
 export { type Edit, type Finding as ListFinding, type FindingKind, findingKinds } from './pipeline/check/finding.ts';

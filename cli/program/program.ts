@@ -174,6 +174,8 @@ function addExport(program: Command): void {
       'bibtex',
     )
     .option('--output <file>', 'write into a file instead of standard output')
+    .option('--append <file>', 'add to a BibTeX file the papers that it lacks')
+    .option('--transliterate', 'in BibTeX, write in Latin letters what pdflatex cannot print')
     .option(...storeOption)
     .addHelpText(
       'after',

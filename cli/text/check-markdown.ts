@@ -1,4 +1,5 @@
 /** What `stemma check` found, as a comment on a pull request. */
+import { printable } from '../../app/printable.ts';
 import type { ListFinding } from '../../ingest/index.ts';
 import { resultInWords, uncheckedInWords } from './check-text.ts';
 import { type CheckedFile, coverageOf } from './checked-file.ts';
@@ -49,10 +50,12 @@ function folded(title: string, lines: readonly string[]): string[] {
 function fenced(text: string): string[] {
   const longest = Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length));
   const fence = '`'.repeat(longest + 1);
-  return [`${fence}diff`, text.trimEnd(), fence];
+  return [`${fence}diff`, printable(text.replaceAll('\r\n', '\n').trimEnd()), fence];
 }
 
 /** Nothing in it is markup, and nobody is called: a list may be anybody's. */
 function escaped(text: string): string {
-  return text.replace(/[\\`*_[\]<>|]/g, '\\$&').replace(/[@#](?=\w)/g, '$&\u200b');
+  return printable(text)
+    .replace(/[\\`*_[\]<>|$~]|&(?=#?\w+;)/g, '\\$&')
+    .replace(/[@#](?=\w)/g, '$&\u200b');
 }

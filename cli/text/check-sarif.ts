@@ -1,5 +1,6 @@
 /** Findings as SARIF 2.1.0, which GitHub and other code hosts show beside the lines of a list. */
 
+import { sep } from 'node:path';
 import { packageVersion } from '../../app/package-version.ts';
 import type { FindingKind, ListFinding } from '../../ingest/index.ts';
 import type { CheckedFile } from './checked-file.ts';
@@ -26,7 +27,7 @@ export function checkAsSarif({ path, findings }: CheckedFile): object {
     locations: [
       {
         physicalLocation: {
-          artifactLocation: { uri: encodeURI(path) },
+          artifactLocation: { uri: uriOf(path) },
           // A result without a line is shown nowhere.
           region: { startLine: finding.line ?? 1 },
         },
@@ -50,6 +51,12 @@ export function checkAsSarif({ path, findings }: CheckedFile): object {
       },
     ],
   };
+}
+
+/** In the name of a file, `#` and `?` are characters like any other. */
+function uriOf(path: string): string {
+  if (/^https?:\/\//i.test(path)) return new URL(path).href;
+  return encodeURI(path.replaceAll(sep, '/')).replace(/[#?]/g, encodeURIComponent);
 }
 
 function messageOf({ subject, reason, proposal }: ListFinding): string {

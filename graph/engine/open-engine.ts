@@ -183,6 +183,7 @@ export function openEngine({
       ),
     lists: () => store.lists(),
     compareLists: (query) => compareLists(store, { limit: 20, ...query }),
+    versionEvidence: (ids) => library?.versionEvidence(ids) ?? new Map(),
     bibliography: (list) => library?.bibliography(list) ?? null,
     list: (id) => listWithEntries(store, id, library),
     stats: () => statsOf(store),

@@ -21,9 +21,9 @@ function table(columns: readonly string[], rows: readonly Values[]): string {
   return lines.map((line) => `${line.join(',')}\r\n`).join('');
 }
 
-/** Spreadsheets run text that begins like a formula; an apostrophe before it keeps it text. */
+/** Spreadsheets run text that begins like a formula; an apostrophe before it keeps it text. Reading removes one apostrophe there. */
 function cell(value: string | number): string {
   if (typeof value === 'number') return String(value);
-  const text = plainLine(value).replace(/^(?=[=+@-])/, "'");
+  const text = plainLine(value).replace(/^(?='*[=+@-])/, "'");
   return /[",]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

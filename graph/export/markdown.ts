@@ -24,7 +24,7 @@ function line(paper: StoredPaper): string {
   ].join('');
 }
 
-/** Nothing in it is markup, a link or HTML. */
+/** Nothing in it is markup, a link, HTML, a formula, or a comment or highlight of Obsidian. */
 export function escapeMarkdown(text: string): string {
-  return plainLine(text).replace(/[\\`*_[\]<>#|~]|&(?=[#\w]+;)/g, '\\$&');
+  return plainLine(text).replace(/[\\`*_[\]<>#|~$]|%(?=%)|(?<=%)%|=(?==)|&(?=[#\w]+;)/g, '\\$&');
 }

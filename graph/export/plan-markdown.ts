@@ -11,7 +11,9 @@ const load = createRequire(import.meta.url);
 const { unified }: typeof import('unified') = load('unified');
 const { default: remarkGfm }: typeof import('remark-gfm') = load('remark-gfm');
 const { default: remarkStringify }: typeof import('remark-stringify') = load('remark-stringify');
-const printer = unified().use(remarkGfm).use(remarkStringify, { bullet: '-', listItemIndent: 'one' });
+/** Formulas on GitHub and in Obsidian, and Obsidian's comments. */
+const unsafe = [{ character: '$' }, { character: '%', after: '%' }];
+const printer = unified().use(remarkGfm).use(remarkStringify, { bullet: '-', listItemIndent: 'one', unsafe });
 
 export function planMarkdown({ goal, hours, stages, weeks, left }: Plan): string {
   const children: RootContent[] = [
@@ -44,7 +46,7 @@ function linked(label: string, url: string | undefined): PhrasingContent {
 }
 
 function text(value: string): { type: 'text'; value: string } {
-  return { type: 'text', value: value.replace(/\s+/g, ' ') };
+  return { type: 'text', value: value.replace(/[\s\p{Cc}]+/gu, ' ') };
 }
 
 function paragraph(value: string): Paragraph {

@@ -105,14 +105,25 @@ function noteNames(papers: readonly Paper[], planName: string): ReadonlyMap<stri
   return names;
 }
 
+/** File systems take 255; the rest is for a year, the ending, and the name of the temporary file. */
+const maxNameBytes = 220;
+const reservedOnWindows = /^(?:con|prn|aux|nul|(?:com|lpt)[\d¹²³])(?= *(?:\.|$))/i;
+
 /** A name that every file system takes and that can stand in a link. */
 function noteName(title: string): string {
-  const plain = plainLine(title.replace(/[\\/:*?"<>|#^[\]]+/g, ' ')).replace(/^\.+|[. ]+$/g, '');
-  return [...plain].slice(0, 100).join('').trim() || 'Untitled';
+  const chars = [...plainLine(title.replace(/[\\/:*?"<>|#^[\]$`]+|%{2,}/g, ' '))].slice(0, 100);
+  while (Buffer.byteLength(chars.join('')) > maxNameBytes) chars.pop();
+  return (
+    chars
+      .join('')
+      .replace(/^[. ]+|[. ]+$/g, '')
+      .replace(reservedOnWindows, '$&_') || 'Untitled'
+  );
 }
 
+/** Escapes do not work inside such a link. */
 function linkTo(name: string, label = name): string {
-  const shown = label.replace(/[[\]|]+/g, ' ');
+  const shown = plainLine(label.replace(/[[\]|<>$`]+|%{2,}/g, ' '));
   return shown === name ? `[[${name}]]` : `[[${name}|${shown}]]`;
 }
 

@@ -54,7 +54,7 @@ export function describePaper({ title, authors, year }: Pick<StoredPaper, 'title
 
 /** Surname of the first author: suffixes such as "Jr." and dates that some sources append are not surnames. */
 export function surname(name: string): string {
-  const plain = name.replace(/\([^)]*\)|\b\d{4}\b/g, ' ').trim();
+  const plain = name.replace(/\([^)]*\)|\b\d{4}\b|,? et\.? al\.?$/g, ' ').trim();
   const [beforeComma = '', afterComma] = plain.split(/,\s*/);
   if (afterComma !== undefined && !isSuffix(afterComma)) return beforeComma.trim();
   const words = beforeComma.split(/\s+/).filter((word) => word !== '' && !isSuffix(word));

@@ -157,6 +157,8 @@ export interface PaperRecord {
   readonly identifiers: Identifiers;
   readonly url: string | null;
   readonly shortNames: readonly string[];
+  /** The version that the DOI names, if the record describes another: the journal article of a conference paper. */
+  readonly doiVersion?: Pick<PaperRecord, 'year' | 'venue' | 'type' | 'print'>;
   /** Where the source took it from, as it says itself. */
   readonly provenance: string | null;
   /** The PDF that it was read from. Only the library has it: no answer and no export does. */

@@ -4,6 +4,7 @@
  */
 import type { StoredPaper } from '../model/paper.ts';
 import { authorKey, couldBeOne, isPerson, isTelling, type NameParts, oddityOf, partsOf } from './author-names.ts';
+import { withoutOthers } from './name-parts.ts';
 
 /** One name on one paper. */
 export interface Authorship {
@@ -28,7 +29,7 @@ export interface Author {
 const dominance = 10;
 
 export function authorshipsOf({ id, authors }: Pick<StoredPaper, 'id' | 'authors'>): Authorship[] {
-  const team = authors.map(({ name }) => name);
+  const team = authors.map(({ name }) => withoutOthers(name));
   return team.flatMap((name, place) => (isPerson(name) ? [{ paper: id, position: place + 1, name, team }] : []));
 }
 

@@ -10,12 +10,12 @@ import {
   type Scheme,
 } from '../../graph/model/identifiers.ts';
 import type { Author, PaperType, ReferencesStatus, StoredPaper } from '../../graph/model/paper.ts';
+import { typeOfPrintedVenue } from '../../graph/names/printed-venue.ts';
 import type { SourceRecord } from '../evidence.ts';
 import { isDecorated, withoutFormatting } from '../titles.ts';
 import type { Form } from './forms.ts';
 import { combineNotes, combinePrint } from './notes.ts';
 import { chooseId } from './paper-id.ts';
-import { typeOfPrintedVenue } from '../../graph/names/printed-venue.ts';
 
 export interface Work {
   readonly paper: StoredPaper;

@@ -1,6 +1,8 @@
 /** Who is called so: authors by surname, or by given name and surname, with all their papers of the graph. */
 import { fold, searchWords } from '../../model/folding.ts';
 import { surname } from '../../model/paper-label.ts';
+import { partsOf } from '../../names/author-names.ts';
+import { type Author, authorshipsOf, authorsOf } from '../../names/authors.ts';
 import { isMisspelt } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 
@@ -25,26 +27,19 @@ export class AuthorNames {
     this.#store = store;
   }
 
-  /** One for each person, as far as surname and initial tell; who wrote the most cited papers first. */
+  /** One for each person; who wrote the most cited papers first. */
   async called(text: string): Promise<readonly NamedAuthor[]> {
     const words = searchWords(text);
     if (words.length === 0 || words.length > 5) return [];
     const last = words.at(-1)!;
     const papers = await this.#candidatesFor(last);
-    const people = new Map<string, { names: string[]; papers: Set<CountedPaper> }>();
-    for (const paper of papers) {
-      for (const { name } of paper.authors) {
-        if (!isCalled(name, words)) continue;
-        const person = people.get(personKey(name)) ?? { names: [], papers: new Set() };
-        person.names.push(name);
-        person.papers.add(paper);
-        people.set(personKey(name), person);
-      }
-    }
-    const found = [...people].map(([key, { names, papers: all }]) => ({ key, ...toAuthor(names, [...all]) }));
-    // "Lamport" without a first name is whoever else is called so.
-    const named = found.filter(({ key }) => !key.endsWith(' '));
-    return (named.length > 0 ? named : found).sort((a, b) => b.citations - a.citations || (a.name < b.name ? -1 : 1));
+    const people = authorsOf(papers.flatMap(authorshipsOf).filter(({ name }) => searchWords(name).includes(last)));
+    const fits = people.map((person) => fitOf(person, words));
+    const best = Math.max(1, ...fits);
+    return people
+      .filter((_, at) => fits[at] === best)
+      .map((person) => withPapers(person, papers))
+      .sort((a, b) => b.citations - a.citations || (a.name < b.name ? -1 : 1));
   }
 
   /** The surname that was meant by one that nobody has. */
@@ -100,23 +95,16 @@ function isInitialOf(initial: string, name: string): boolean {
   return initial.length === 1 && name.startsWith(initial);
 }
 
-/** The same for "L. Lamport" and "Leslie Lamport". */
-export function personKey(name: string): string {
-  const family = fold(surname(name));
-  const [given = ''] = fold(name)
-    .split(' ')
-    .filter((word) => !family.split(' ').includes(word));
-  return `${family} ${given.slice(0, 1)}`;
+/** 0: called otherwise. "Wei Wang" fits Wei Wang better than W. Wang, and "Lamport" fits anybody with a given name better. */
+function fitOf({ name, names }: Author, words: readonly string[]): number {
+  const isSpelled = (spelling: string) =>
+    isCalled(spelling, words) && words.every((word) => word.length === 1 || searchWords(spelling).includes(word));
+  const fit = names.some(isSpelled) ? 3 : isCalled(name, words) ? 2 : 0;
+  return partsOf(name).given.length === 0 ? Math.min(fit, 1) : fit;
 }
 
-function toAuthor(names: readonly string[], papers: readonly CountedPaper[]): NamedAuthor {
-  return { name: usual(names), papers, citations: papers.reduce((sum, { counts }) => sum + counts.citations, 0) };
-}
-
-/** The most frequent of the forms with a whole first name: "Leslie Lamport", though most lists print "L. Lamport". */
-function usual(names: readonly string[]): string {
-  const whole = names.filter((name) => (fold(name).split(' ')[0] ?? '').length > 1);
-  const counts = new Map<string, number>();
-  for (const name of whole.length > 0 ? whole : names) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...counts].sort(([a, m], [b, n]) => n - m || b.length - a.length || (a < b ? -1 : 1))[0]![0];
+function withPapers({ name, written }: Author, candidates: readonly CountedPaper[]): NamedAuthor {
+  const ids = new Set(written.map(({ paper }) => paper));
+  const papers = candidates.filter(({ id }) => ids.has(id));
+  return { name, papers, citations: papers.reduce((sum, { counts }) => sum + counts.citations, 0) };
 }

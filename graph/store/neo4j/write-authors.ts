@@ -7,6 +7,7 @@ import { int, type Record as Row } from 'neo4j-driver';
 import type { StoredPaper } from '../../model/paper.ts';
 import { authorKey, partsOf } from '../../names/author-names.ts';
 import { type Author, type Authorship, authorshipsOf, authorsOf } from '../../names/authors.ts';
+import { withoutOthers } from '../../names/name-parts.ts';
 import type { Asking } from './connection.ts';
 import { number, type Properties, text, texts } from './properties.ts';
 import { chunks, type Writing } from './writing.ts';
@@ -87,7 +88,7 @@ export function authorProperties({ key, name, names }: Pick<Author, 'key' | 'nam
 
 function decodeAuthor({ key, name, names, papers }: Properties): Author {
   const written = (papers as Properties[]).flatMap(({ id, position, team }): Authorship[] => {
-    const printed = texts(team);
+    const printed = texts(team).map(withoutOthers);
     const place = number(position);
     const own = place === null ? undefined : printed[place - 1];
     return own === undefined ? [] : [{ paper: text(id) ?? '', position: place!, name: own, team: printed }];

@@ -20,7 +20,11 @@ const texts: readonly (readonly [name: string, text: string, added: string])[] =
 
 it.each(texts)('%s gets an identifier and keeps every other byte', (name, text, added) => {
   const { items, format } = readListText(text, { name });
-  const completed = completeBibliography(text, format, new Map([[items[0]!.line, found]]));
+  const completed = completeBibliography(
+    text,
+    format,
+    new Map([[{ line: items[0]!.line, raw: items[0]!.mentions[0]!.raw! }, found]]),
+  );
   expect(completed.replace(added, '')).toBe(text);
   expect(readListText(completed, { name }).items.map(({ mentions }) => mentions[0]!.identifiers.doi)).toEqual(
     items.map((_, at) => (at === 0 ? found.doi : undefined)),
