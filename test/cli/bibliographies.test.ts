@@ -54,7 +54,7 @@ it('a library comes back as it was but for the DOIs that it lacked, and in other
   const lists = (await runCli(['lists'], { home })).stdout;
   expect(lists).toContain('zotero');
   const fromMarkdown = (await runCli(['export', '--list', 'papers'], { home })).stdout;
-  expect(fromMarkdown).toContain(String.raw`1 ExplicitGroup:Agreement\;0\;lamport1998part\;;`);
+  expect(fromMarkdown).toContain(String.raw`1 ExplicitGroup:Agreement\;0\;lam98\;;`);
   const fromJson = (await runCli(['export', '--list', 'zotero'], { home })).stdout;
   expect(fromJson).toMatch(/@article\{lam98,[^@]*keywords = \{consensus, must read\}[^@]*@misc\{own,/);
 });
