@@ -1,10 +1,12 @@
 /**
  * Titles in the forms in which they are compared. Owns spelling only; whether two works are one is `compare.ts`.
  */
+
 import { decodeHTML } from 'entities';
-import { foldLetters } from '../graph/model/folding.ts';
+import { fold, foldLetters } from '../graph/model/folding.ts';
+import { memoize } from '../graph/model/memoize.ts';
 import { toScript } from '../graph/model/tex-math.ts';
-import { type Genre, type Undecorated, withoutMarks } from './title-decorations.ts';
+import { type Genre, withoutMarks } from './title-decorations.ts';
 
 /** What publishers add to a title without making it another work. Longest first. */
 const decorations = [
@@ -48,7 +50,7 @@ const decorationPattern = new RegExp(
  * than two words would be left. Digits, Roman numerals and acronyms stay.
  */
 export function normalizeTitle(title: string): string {
-  return normalizePlain(undecorated(title).text);
+  return undecorated(title).normalized;
 }
 
 /** What kind of thing a title says its work is, beyond a paper: "(panel)", "Book review:". */
@@ -64,6 +66,7 @@ export function isDecorated(title: string): boolean {
 /** @param text as `plainText` gives it */
 function normalizePlain(text: string): string {
   const words = wordsOf(text);
+  if (words.search(decorationPattern) < 0) return words;
   for (let bare = words; ; ) {
     const next = bare.replace(decorationPattern, ' ').replace(/\s+/g, ' ').trim();
     if (next === bare || !next.includes(' ')) return bare;
@@ -71,22 +74,21 @@ function normalizePlain(text: string): string {
   }
 }
 
-/** The forms of a title are asked for one after the other, so the last one is kept. */
-let latest: { readonly title: string; readonly undecorated: Undecorated } | undefined;
-
-function undecorated(title: string): Undecorated {
-  if (latest?.title !== title) latest = { title, undecorated: withoutMarks(plainText(title)) };
-  return latest.undecorated;
-}
+/** An ingest asks for the forms of one title many times. */
+const undecorated = memoize((title) => {
+  const { text, genre } = withoutMarks(plainText(title));
+  return { text, genre, normalized: normalizePlain(text) };
+});
 
 /** Lower case, no markup, no apostrophes; a letter that was lost in decoding leaves no gap. */
 function plainText(title: string): string {
   return foldLetters(withoutMarkup(title))
     .replace(/['’‘`´ʼ\uFFFD]/g, '')
-    .replace(/\s+/g, ' ');
+    .replace(/\s{2,}|[^\S ]/g, ' ');
 }
 
 function wordsOf(text: string): string {
+  if (/^[ -~]*$/.test(text) && !/[&+#]/.test(text)) return fold(text);
   return (
     text
       .replace(/&/g, ' and ')

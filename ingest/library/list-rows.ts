@@ -1,9 +1,9 @@
 /** Reading lists as they were read: their text, what became of each line and why, and what persons decided. */
 
 import type { ReadingList, StoredEntry } from '../../graph/model/reading-list.ts';
-import type { Connection } from '../../graph/sqlite/connection.ts';
-import { bodies, canonicalJson, idList } from '../../graph/sqlite/documents.ts';
-import { hashes } from './form-keys.ts';
+import { type Connection, isStorable } from '../../graph/sqlite/connection.ts';
+import { bodies, canonicalJson, idList, runForAll } from '../../graph/sqlite/documents.ts';
+import { hashKey } from './key-hash.ts';
 import { keepMatches } from './schema.ts';
 
 export interface StoredList {
@@ -67,22 +67,15 @@ export class ListRows {
     const stored = this.entries(list).map((entry) => canonicalJson(entry));
     const isSame = wanted.length === stored.length && wanted.every((body, at) => body === stored[at]);
     this.#removeEntries(list);
-    for (const [position, { entry, keys, told = [] }] of entries.entries()) {
-      this.#connection.run('INSERT INTO list_lines (list, position, body, told) VALUES (?, ?, ?, ?)', [
-        list,
-        position,
-        wanted[position]!,
-        JSON.stringify([...told]),
-      ]);
-      this.#connection.run(
-        'INSERT OR IGNORE INTO line_papers (paper, list, position) SELECT value, ?, ? FROM json_each(?)',
-        [list, position, idList(entry.papers)],
-      );
-      this.#connection.run(
-        'INSERT OR IGNORE INTO line_keys (key, list, position) SELECT value, ?, ? FROM json_each(?)',
-        [list, position, hashes(keys)],
-      );
-    }
+    const insert = (into: string, values: string, rows: readonly (readonly (string | number)[])[]) =>
+      runForAll(this.#connection, (all) => `INSERT OR IGNORE INTO ${into} SELECT ${values} FROM ${all}`, rows);
+    const three = 'row.value ->> 0, row.value ->> 1, row.value ->> 2';
+    const lines = entries.map(({ told = [] }, at) => [list, at, wanted[at]!, JSON.stringify([...told])]);
+    const papers = entries.flatMap(({ entry }, at) => entry.papers.filter(isStorable).map((id) => [list, at, id]));
+    const keys = entries.flatMap((line, at) => line.keys.map((key) => [list, at, hashKey(key)]));
+    insert('list_lines (list, position, body, told)', `${three}, row.value ->> 3`, lines);
+    insert('line_papers (list, position, paper)', three, papers);
+    insert('line_keys (list, position, key)', three, keys);
     return !isSame;
   }
 

@@ -18,48 +18,15 @@
  *   v   similarity ≥ .7, nearly the same authors and at least two of them, same venue and year
  *   w   equal titles without any authors: software, standards and web pages
  */
-import type { Genre } from '../title-decorations.ts';
-import { normalizeMainTitle, normalizeTitle, normalizeUnbracketed, titleGenre, titleSkeleton } from '../titles.ts';
-import { haveDifferentNumerals, type TitleNumeral, titleNumerals, versionedNames } from './numerals.ts';
+import type { Comparable } from './comparable.ts';
+import { haveDifferentNumerals } from './numerals.ts';
 import { isAboutTheOther, meanOpposites } from './opposites.ts';
 import { isRecurring } from './recurring-titles.ts';
-import { compareAuthors, type SurnameList, toSurnames } from './surnames.ts';
-import {
-  differInSpelling,
-  editRatio,
-  insertsContentWords,
-  type SpelledTitle,
-  sortWords,
-  titleSimilarity,
-} from './title-similarity.ts';
-import { areSameVenue, toVenue, type Venue } from './venues.ts';
+import { compareAuthors } from './surnames.ts';
+import { differInSpelling, editRatio, insertsContentWords, titleSimilarity } from './title-similarity.ts';
+import { areSameVenue } from './venues.ts';
 
-/** What is known of a work when it is compared. */
-export interface Description {
-  readonly title: string;
-  /** Full names; empty when unknown. */
-  readonly authors: readonly string[];
-  readonly year: number | null;
-  /** As printed; null and absent when unknown. */
-  readonly venue?: string | null;
-}
-
-/** A description made ready, once, for many comparisons. */
-export interface Comparable extends SpelledTitle {
-  readonly words: number;
-  /** As printed but for spaces and a final stop: which of several versions is meant when nothing else tells. */
-  readonly printed: string;
-  readonly main: string;
-  /** Normalized without what stands in brackets. */
-  readonly unbracketed: string;
-  readonly skeleton: string;
-  readonly genre: Genre;
-  readonly numerals: readonly TitleNumeral[];
-  readonly versions: ReadonlyMap<string, string>;
-  readonly authors: SurnameList;
-  readonly year: number | null;
-  readonly venue: Venue | null;
-}
+export { type Comparable, type Description, toComparable } from './comparable.ts';
 
 export type MatchRule = 'a' | 'a2' | 'a3' | 'k' | 'b' | 'b1' | 'b2' | 'c' | 'd' | 'e' | 'v' | 'w';
 
@@ -93,26 +60,6 @@ export const longestVersionSpan = 12;
 const similarityWithVenue = 0.7;
 /** A smaller share of the authors speaks against one work. */
 const fewestAgreeing = 0.34;
-
-export function toComparable({ title, authors, year, venue = null }: Description): Comparable {
-  const normalized = normalizeTitle(title);
-  return {
-    normalized,
-    words: normalized === '' ? 0 : normalized.split(' ').length,
-    compact: normalized.replaceAll(' ', ''),
-    sortedWords: sortWords(normalized),
-    printed: title.replace(/\s+/g, ' ').replace(/[ .]+$/, ''),
-    main: normalizeMainTitle(title, normalized),
-    unbracketed: normalizeUnbracketed(title, normalized),
-    skeleton: titleSkeleton(normalized),
-    genre: titleGenre(title),
-    numerals: titleNumerals(normalized),
-    versions: versionedNames(normalized),
-    authors: toSurnames(authors),
-    year,
-    venue: toVenue(venue),
-  };
-}
 
 interface Evidence {
   readonly similarity: number;

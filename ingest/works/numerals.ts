@@ -34,6 +34,11 @@ const ordinalWords: Readonly<Record<string, string>> = {
 const partWords =
   /^(?:part|parts|volume|vol|chapter|appendix|teil|band|heft|partie|tome|livre|parte|tomo|volumen|libro|deel|часть|том|выпуск)$/;
 
+/** Cheap: most titles have no number. */
+const anyNumeral = new RegExp(
+  `\\d|(?:^| )(?:[ivx]+|${Object.keys(ordinalWords).join('|')}|${partWords.source.slice(1, -1)})(?: |$)`,
+);
+
 export interface TitleNumeral {
   readonly value: string;
   /** Which word of the normalized title it is, from 0. */
@@ -47,6 +52,7 @@ export interface TitleNumeral {
  * V or X, a letter or a cardinal word after "part" or "volume", I, V or X also at the end.
  */
 export function titleNumerals(normalized: string): TitleNumeral[] {
+  if (!anyNumeral.test(normalized)) return [];
   const words = normalized.split(' ');
   return words.flatMap((word, at) => {
     const value = numeralIn(words, at);
@@ -85,8 +91,11 @@ function isAfterPart(words: readonly string[], at: number): boolean {
   return partWords.test(words[at - 1] ?? '');
 }
 
+const noNames: ReadonlyMap<string, string> = new Map();
+
 /** Names that end in a version ("md5", "http2"), as name and number: "MD4" and "MD5" are two things. */
-export function versionedNames(normalized: string): Map<string, string> {
+export function versionedNames(normalized: string): ReadonlyMap<string, string> {
+  if (!/\d/.test(normalized)) return noNames;
   const names = new Map<string, string>();
   for (const [, name, version] of normalized.matchAll(/(?<!\S)(\p{L}+)(\d+)(?!\S)/gu)) names.set(name!, version!);
   return names;

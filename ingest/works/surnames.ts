@@ -2,8 +2,10 @@
  * Authors as sets of surnames. Catalogues reorder, abbreviate and damage names, so two lists are compared as sets and the
  * first author alone never decides.
  */
+
 import { distance } from 'fastest-levenshtein';
 import { foldLetters } from '../../graph/model/folding.ts';
+import { memoize } from '../../graph/model/memoize.ts';
 import { withoutMarkup } from '../titles.ts';
 
 /** Surnames of an author list, folded, in its order, without repeats. */
@@ -42,7 +44,7 @@ export function toSurnames(names: readonly string[]): SurnameList {
  * The folded surname in "Leslie Lamport", "L. Lamport", "Lamport, L." or "Robbert van Renesse" (`renesse`: particles are
  * written too variously to compare). A trailing number of dblp's homonyms and Jr./III are dropped.
  */
-export function toSurname(name: string): string {
+export const toSurname = memoize((name): string => {
   const folded = foldLetters(withoutMarkup(name)).replace(/\s+\d{4}$/, '');
   // "Lamport, Leslie" and "Guy L. Steele, Jr.": in both the surname stands before the comma.
   const words = (folded.split(',', 1)[0] ?? '')
@@ -52,7 +54,7 @@ export function toSurname(name: string): string {
     .filter((word) => word !== '' && !suffixes.test(word));
   for (let at = words.length - 1; at >= 0; at--) if (words[at]!.length > 1) return words[at]!;
   return words.at(-1) ?? '';
-}
+});
 
 export function compareAuthors(a: SurnameList, b: SurnameList): AuthorAgreement {
   const [shorter, longer] = a.surnames.length <= b.surnames.length ? [a, b] : [b, a];

@@ -2,7 +2,9 @@
  * Whether two printed venues are one: "VLDB" and "Very Large Data Bases", "ACM Trans. Database Syst." and "ACM Transactions
  * on Database Systems (TODS)". Says yes only when the words do; what cannot be told is no.
  */
+
 import { foldLetters } from '../../graph/model/folding.ts';
+import { memoize } from '../../graph/model/memoize.ts';
 import { withoutMarkup } from '../titles.ts';
 
 export interface Venue {
@@ -40,7 +42,10 @@ const knownNames: readonly (readonly [string, string])[] = [
 const longestName = 30;
 
 export function toVenue(printed: string | null): Venue | null {
-  if (printed === null) return null;
+  return printed === null ? null : readVenue(printed);
+}
+
+const readVenue = memoize((printed): Venue | null => {
   const plain = withoutMarkup(printed);
   const allWords = foldLetters(plain)
     .replace(/['’]/g, '')
@@ -59,7 +64,7 @@ export function toVenue(printed: string | null): Venue | null {
     acronyms: [...capitals.filter((name) => name.length >= 3 && !society.test(name) && !occasion.test(name)), ...known],
     isPeriodical: allWords.some((word) => periodical.test(word)) || /\bRecord\b/i.test(plain),
   };
-}
+});
 
 /** Both known, and one. */
 export function areSameVenue(a: Venue | null, b: Venue | null): boolean {

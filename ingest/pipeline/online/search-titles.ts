@@ -55,7 +55,7 @@ export async function searchTitles(
     const planned = source.planner?.search(asked.length);
     const search = async ({ item, mention, query }: OpenMention & { readonly query: Query }) => {
       const found = await hitsOf(source, query, asking.signal);
-      const { id, candidates } = await resolveMention(mention, item.kind, only(found));
+      const { id, candidates } = found.length === 0 ? noMatch : await resolveMention(mention, item.kind, only(found));
       const record = found.find(({ key }) => key === id);
       const before = searched.get(item.key) ?? { candidates: [], tries: [] };
       const tries = [...before.tries, { by: query.by, query: query.title, source: source.name }];
@@ -71,12 +71,25 @@ export async function searchTitles(
         through(all.length - at);
       }
     };
-    const ended = await asking.stages.measure('search', source, planned, () => Promise.allSettled(asked.map(search)));
+    const ended = await asking.stages.measure('search', source, planned, () => eachBounded(asked, search));
     asking.signal?.throwIfAborted();
     for (const outcome of ended) if (outcome.status === 'rejected') throw outcome.reason;
   }
   onProgress(open.length * all.length, open.length * all.length);
   return { matched, searched };
+}
+
+const noMatch = { id: null, candidates: [] };
+
+/** More than any host's queue runs at once. Starting all searches of a long list together takes hundreds of megabytes. */
+const maxOpenSearches = 100;
+
+function eachBounded<T>(items: readonly T[], run: (item: T) => Promise<void>): Promise<PromiseSettledResult<void>[]> {
+  const waiting = items.values();
+  const worker = async () => {
+    for (const item of waiting) await run(item);
+  };
+  return Promise.allSettled(Array.from({ length: maxOpenSearches }, worker));
 }
 
 /** So many hits are looked at. */

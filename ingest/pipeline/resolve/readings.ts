@@ -18,6 +18,8 @@ const longestTitle = 200;
 /** Readings with a title, each title once. */
 export function titledReadings(mention: PaperMention): TriedReading[] {
   const { text = '', alternatives = [] } = mention;
+  if (text === '' && alternatives.length === 0)
+    return normalizeTitle(mention.title) === '' ? [] : [{ by: 'title', reading: mention }];
   const nothingElse = { ...mention, authors: [], year: null, venue: null };
   const inQuotes = [...text.matchAll(quoted)].map(([, title]) => ({
     ...mention,

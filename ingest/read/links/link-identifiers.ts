@@ -2,7 +2,9 @@
  * What a link says about the paper behind it without opening it: identifiers that are certain, a DOI that is only likely,
  * and hints of venue, year, author and title. The knowledge stands in `link-patterns.ts`, one row a kind of link.
  */
+
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
+import { memoize } from '../../../graph/model/memoize.ts';
 import type { LinkHints } from './link-hints.ts';
 import { linkPatterns } from './link-patterns.ts';
 import { parseLinkUrl } from './link-url.ts';
@@ -16,7 +18,7 @@ export interface LinkFinding {
 }
 
 /** Any link as written in a list, absolute or relative, in; never throws. Nothing is fetched. */
-export function linkIdentifiers(link: string): LinkFinding {
+export const linkIdentifiers = memoize((link): LinkFinding => {
   const url = parseLinkUrl(link);
   let identifiers: Identifiers = {};
   let hints: LinkHints = {};
@@ -28,4 +30,4 @@ export function linkIdentifiers(link: string): LinkFinding {
     break;
   }
   return { identifiers, hints: { ...fileNameHints(url.path), ...hints }, canonicalUrl: url.canonicalUrl };
-}
+});

@@ -32,8 +32,11 @@ export function diskCache(folder: string): AnswerCache {
   const fileOf = (source: string, key: string) => join(folder, source, key.slice(0, 2), `${key}.json.gz`);
   return {
     async read(source, key) {
+      const file = fileOf(source, key);
+      // Far cheaper than the error of a failed read.
+      if (!existsSync(file)) return undefined;
       try {
-        return asAnswer(JSON.parse(gunzipSync(readFileSync(fileOf(source, key))).toString('utf8')));
+        return asAnswer(JSON.parse(gunzipSync(readFileSync(file)).toString('utf8')));
       } catch {
         return undefined;
       }
