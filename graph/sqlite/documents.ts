@@ -10,8 +10,7 @@ function withSortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withSortedKeys);
   if (typeof value !== 'object' || value === null) return value;
   const sorted: Record<string, unknown> = {};
-  for (const [key, item] of Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-    sorted[key] = withSortedKeys(item);
+  for (const key of Object.keys(value).sort()) sorted[key] = withSortedKeys((value as Record<string, unknown>)[key]);
   return sorted;
 }
 

@@ -32,7 +32,7 @@ export interface EvidenceWrite extends Evidence {
 
 export interface EvidenceWritten {
   /** Hashed keys of all forms that were merged again: lines of lists that have one may mean something else now. */
-  readonly touched: readonly number[];
+  readonly touched: Iterable<number>;
   /** Ids of papers that are gone or known under another id. */
   readonly gone: readonly string[];
   readonly records: number;
@@ -60,7 +60,7 @@ export class EvidenceRows {
   }
 
   write({ records, references, whole = [], removed = [], decided, decidedIds = [] }: EvidenceWrite): EvidenceWritten {
-    const touched = new Set<number>();
+    const touched: (readonly number[])[] = [];
     const gone = new Set<string>();
     const counts = { records: 0, references: 0 };
     const plan = this.#plan({ records, references, whole, removed });
@@ -68,12 +68,12 @@ export class EvidenceRows {
     const parts = plan.length === 0 && decidedIds.length > 0 ? [{ added: none, removed: none }] : plan;
     for (const [at, part] of parts.entries()) {
       const written = this.#merge(part, decided, at === 0 ? decidedIds : []);
-      for (const key of written.touched) touched.add(key);
+      for (const keys of written.touched) touched.push(keys);
       for (const id of written.gone) gone.add(id);
       counts.records += part.added.records.length + part.removed.records.length;
       counts.references += part.added.references.length + part.removed.references.length;
     }
-    return { touched: [...touched], gone: [...gone], ...counts };
+    return { touched: eachOf(touched), gone: [...gone], ...counts };
   }
 
   records(keys: readonly string[]): Map<string, SourceRecord> {
@@ -163,7 +163,7 @@ export class EvidenceRows {
       ...[...former.values()].filter(({ work }) => isTouched(before.works.get(work)!)).map(({ form }) => form),
       ...placed.filter(({ isSame, id }) => !isSame || isTouched(id)).map(({ row }) => row.form),
     ];
-    return { touched: new Set(touched.flatMap(hashedKeysOf)), gone: [...replaced.gone.keys()] };
+    return { touched: touched.map(hashedKeysOf), gone: [...replaced.gone.keys()] };
   }
 
   #carryKeys({ forms, works }: Before, { merged }: MergedChange): string[] {
@@ -177,6 +177,7 @@ export class EvidenceRows {
   /** Where each form belongs after a merge, and whose citations change by that. */
   #place({ components, merged }: MergedChange, before: Before, replaced: ReplacedWorks) {
     const componentOf = this.#numbering(before.forms);
+    const recordRows = this.#records.rowsOf(components.flat().flatMap(({ record }) => record?.key ?? []));
     const placed: Placed[] = [];
     const elsewhere: number[] = [];
     const citing = new Set<string>();
@@ -188,8 +189,8 @@ export class EvidenceRows {
         const known = before.changed.has(form.key) ? undefined : before.forms.get(form.key);
         const place = { form, component, rule, work: replaced.rows.get(id)!, ...(known && { n: known.n }) };
         const isSame = known !== undefined && isSamePlace(known, place);
-        const record = isSame || form.record === undefined ? {} : { record: this.#records.rowOf(form.key) };
-        placed.push({ row: { ...place, ...record }, id, isSame });
+        const row = isSame || form.record === undefined ? place : { record: recordRows.get(form.key)!, ...place };
+        placed.push({ row, id, isSame });
         const formerId = known === undefined ? undefined : before.works.get(known.work)!;
         if (form.record !== undefined && formerId !== id) for (const one of [id, formerId ?? id]) citing.add(one);
         if (known !== undefined && !isCarriedAlong(formerId!, id, replaced)) elsewhere.push(known.n);
@@ -280,6 +281,11 @@ function isCarriedAlong(formerId: string, id: string, { rows, gone, before }: Re
 /** Nothing about the row has to be written: a form that was read and not changed is still the same object. */
 function isSamePlace(known: FormRow, { form, component, work, rule }: PlacedForm): boolean {
   return known.form === form && known.component === component && known.work === work && known.rule === rule;
+}
+
+/** Lazy: there can be millions, and nobody reads them unless the library has other lists. */
+function eachOf(lists: readonly (readonly number[])[]): Iterable<number> {
+  return { [Symbol.iterator]: () => new Set(lists.flat()).values() };
 }
 
 const none: Evidence = { records: [], references: [] };

@@ -49,6 +49,10 @@ export class FormRows implements KnownForms {
     this.#reader = reader;
   }
 
+  get isEmpty(): boolean {
+    return this.#connection.get('SELECT 1 FROM forms LIMIT 1') === undefined;
+  }
+
   named(keys: readonly string[]): FormRow[] {
     const wanted = new Set(keys);
     return this.#having(keys.map((key) => `key ${key}`)).filter(({ form }) => wanted.has(form.key));
@@ -97,24 +101,24 @@ export class FormRows implements KnownForms {
   /** Brings rows up to date; those without a number are new, and get theirs here. @returns the numbers, in the same order */
   write(forms: readonly PlacedForm[]): number[] {
     let [next] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) + 1 FROM forms')!;
-    const numbered = forms.map((placed) => ({ ...placed, n: placed.n ?? next++, isNew: placed.n === undefined }));
+    const numbers = forms.map(({ n }) => n ?? next++);
     runForAll(
       this.#connection,
       (rows) => `INSERT OR REPLACE INTO forms (n, component, work, record, rule, body) SELECT row.value ->> 0,
         row.value ->> 1, row.value ->> 2, row.value ->> 3, row.value ->> 4, row.value ->> 5 FROM ${rows}`,
-      numbered.map(({ n, component, work, record, rule, form }) => [
-        ...[n, component, work, record ?? null, rule],
+      forms.map(({ component, work, record, rule, form }, at) => [
+        ...[numbers[at]!, component, work, record ?? null, rule],
         record === undefined ? JSON.stringify(toBody(form)) : null,
       ]),
     );
-    const keyed = numbered.filter(({ isNew }) => isNew).map(({ n, form }) => [n, hashedKeysOf(form)]);
+    const keyed = forms.flatMap(({ n, form }, at) => (n === undefined ? [[numbers[at], hashedKeysOf(form)]] : []));
     // In the order of the table, which is many times larger than what is new.
     this.#connection.run(
-      `INSERT OR IGNORE INTO form_keys (key, form) SELECT k.value, row.value ->> 0 FROM json_each(?) AS row
-         CROSS JOIN json_each(row.value, '$[1]') AS k ORDER BY k.value`,
-      [JSON.stringify(keyed)],
+      `INSERT OR IGNORE INTO form_keys (key, form) SELECT k.value, CAST(row.key AS INTEGER) FROM json_each(?) AS row
+         CROSS JOIN json_each(row.value) AS k ORDER BY k.value`,
+      [JSON.stringify(Object.fromEntries(keyed))],
     );
-    return numbered.map(({ n }) => n);
+    return numbers;
   }
 
   remove(rows: readonly FormRow[]): void {

@@ -76,6 +76,7 @@ export class ImportRows {
 
   /** How the papers are described, by id; of several graphs the first by name that describes one speaks. */
   find(ids: readonly string[]): Map<string, StoredPaper> {
+    if (ids.length === 0) return new Map();
     const rows = this.#connection.all<[string, string]>(
       `SELECT i.id, i.body FROM json_each(?) AS asked CROSS JOIN imported_papers AS i ON i.id = asked.value
          ORDER BY i.id, json_extract(i.body, '$.status'), i.source`,

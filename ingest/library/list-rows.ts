@@ -96,6 +96,10 @@ export class ListRows {
     return bodies<string[]>(this.#connection, sql, [list, entry]).flat();
   }
 
+  ids(): string[] {
+    return this.#connection.all<[string]>('SELECT id FROM read_lists').map(([id]) => id);
+  }
+
   remove(list: string): void {
     this.#connection.run('DELETE FROM released_matches WHERE list = ?', [list]);
     this.#removeEntries(list);

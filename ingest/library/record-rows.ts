@@ -64,6 +64,12 @@ export class RecordRows {
     ]);
   }
 
+  /** The rows of those that are stored. */
+  rowsOf(keys: readonly string[]): Map<string, number> {
+    const sql = 'SELECT r.key, r.n FROM json_each(?) AS asked CROSS JOIN source_records AS r ON r.key = asked.value';
+    return new Map(this.#connection.all<[string, number]>(sql, [idList(keys)]));
+  }
+
   /** The row of a record; made when there is none. */
   rowOf(key: string): number {
     const known = this.#connection.get<[number]>('SELECT n FROM source_records WHERE key = ?', [key]);
@@ -72,7 +78,7 @@ export class RecordRows {
 
   /** @param formOf the row of the form that a string prints */
   writeStrings({ added, removed }: EvidenceChanges, formOf: (reference: SourceReference) => number | null): void {
-    const rows = new Map<string, number>();
+    const rows = this.rowsOf(added.references.map(({ record }) => record));
     const rowOf = (key: string) => {
       const known = rows.get(key) ?? this.rowOf(key);
       rows.set(key, known);

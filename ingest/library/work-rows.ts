@@ -107,10 +107,8 @@ export class WorkRows {
   /** By id or alias; keys of the answer are the ids that were asked, unknown ones are absent. */
   find(ids: readonly string[]): Map<string, { readonly n: number; readonly paper: StoredPaper }> {
     const rows = this.#connection.all<[string, number, string]>(
-      `WITH asked AS MATERIALIZED (SELECT value AS id FROM json_each(?1)), found AS (
-         SELECT asked.id, w.n FROM asked CROSS JOIN works AS w ON w.id = asked.id
-         UNION ALL SELECT asked.id, a.work FROM asked CROSS JOIN work_aliases AS a ON a.alias = asked.id)
-       SELECT found.id, w.n, w.body FROM found CROSS JOIN works AS w ON w.n = found.n`,
+      `SELECT asked.value, w.n, w.body FROM json_each(?) AS asked CROSS JOIN works AS w ON w.n = coalesce(
+         (SELECT work FROM work_aliases WHERE alias = asked.value), (SELECT n FROM works WHERE id = asked.value))`,
       [idList(ids)],
     );
     return new Map(rows.map(([id, n, body]) => [id, { n, paper: JSON.parse(body) as StoredPaper }]));

@@ -94,6 +94,7 @@ async function lookUpAgain(
   given: ReadonlySet<string>,
   inForce: DecisionsInForce,
 ): Promise<string[]> {
+  if (library.lists.ids().every((id) => given.has(id))) return [];
   const concerned = new Set([
     ...library.lists.concerned(written.touched, written.gone),
     ...decided.map(({ id }) => id),

@@ -85,7 +85,7 @@ interface Edge extends Omit<Pair, 'a' | 'b'> {
 function toEdges(forms: readonly Form[], pairs: readonly Pair[]): Edge[] {
   const placeOf = new Map(forms.map((form, at) => [form, at]));
   return pairs
-    .map(({ a, b, ...pair }) => ({ ...pair, a: placeOf.get(a)!, b: placeOf.get(b)! }))
+    .map(({ a, b, rule, rank, records }) => ({ rule, rank, records, a: placeOf.get(a)!, b: placeOf.get(b)! }))
     .sort((x, y) => y.records - x.records || y.rank - x.rank || x.a - y.a || x.b - y.b);
 }
 
@@ -158,6 +158,7 @@ class Groups {
   }
 
   joinDecided(): void {
+    if (this.#decided.same.length === 0) return;
     const byKey = new Map<string, number>();
     this.#forms.forEach((form, at) => {
       for (const key of ownKeys(form)) if (!byKey.has(key)) byKey.set(key, at);

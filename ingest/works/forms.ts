@@ -48,7 +48,7 @@ type Mold = Omit<Form, 'prints' | 'strings'>;
 /** What was made ready once: titles are normalized many times otherwise. */
 export class FormReader {
   readonly #ready = new Map<string, Pick<Form, 'comparable' | 'wholeString' | 'titleId'>>();
-  readonly #molds = new WeakMap<SourceReference, Mold>();
+  readonly #molds = new Map<SourceReference, Mold>();
 
   ofRecord(record: SourceRecord): Form {
     const { key, title, year, identifiers } = record;
@@ -68,7 +68,8 @@ export class FormReader {
       { title: title ?? '', authors: authorNames(authors), year },
       title === null ? raw : null,
     );
-    const mold = { ...ready, identifiers, locator: toLocator(reference, ready.comparable) };
+    const { comparable, wholeString, titleId } = ready;
+    const mold = { comparable, wholeString, titleId, identifiers, locator: toLocator(reference, comparable) };
     return { key: moldKey(mold), ...mold };
   }
 
@@ -114,7 +115,7 @@ export function inFormOrder(a: Form, b: Form): number {
 /** @param prints in any order, perhaps with repeats; a negative count takes strings away */
 export function withPrints(mold: Mold, prints: readonly Print[]): Form {
   const [only] = prints;
-  if (prints.length === 1 && only!.count > 0) return { ...mold, prints, strings: only!.count };
+  if (prints.length === 1 && only!.count > 0) return printedForm(mold, prints, only!.count);
   const counted = new Map<string, Print>();
   for (const print of prints) {
     const { title, authors, venue, hasLink, count } = print;
@@ -123,7 +124,20 @@ export function withPrints(mold: Mold, prints: readonly Print[]): Form {
   }
   const kept = [...counted].filter(([, { count }]) => count > 0).sort(([a], [b]) => (a < b ? -1 : 1));
   const strings = kept.reduce((sum, [, { count }]) => sum + count, 0);
-  return { ...mold, prints: kept.map(([, print]) => print), strings };
+  return printedForm(
+    mold,
+    kept.map(([, print]) => print),
+    strings,
+  );
+}
+
+/** Field by field: in Node 20 a spread object that gets further fields is slow to make and to read. */
+function printedForm(
+  { key, comparable, wholeString, titleId, identifiers, locator }: Mold,
+  prints: readonly Print[],
+  strings: number,
+): Form {
+  return { key, comparable, wholeString, titleId, identifiers, locator, prints, strings };
 }
 
 export function toPrint({ title, raw, authors, venue }: SourceReference): Print {

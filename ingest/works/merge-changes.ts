@@ -15,6 +15,8 @@ import { identityKeys, titleKeys } from './shared-keys.ts';
 
 /** Forms that were merged before. */
 export interface KnownForms {
+  /** True spares the look-ups of a first merge. */
+  readonly isEmpty?: boolean;
   /** Those that have one of these as their `key`. */
   named(keys: readonly string[]): readonly KnownForm[];
   /** Components of forms that have one of these identity keys. */
@@ -52,7 +54,7 @@ export function mergeChange(
 ): MergedChange {
   const { forms, gone, touched } = changeForms(change, known, reader);
   const replaced = new Set([...touched, ...known.withIdentity(changedPairs)]);
-  addConnected(replaced, forms, known, decided);
+  if (known.isEmpty !== true) addConnected(replaced, forms, known, decided);
   const changed = new Set([...gone, ...forms.map(({ key }) => key)]);
   const others = known.ofComponents([...replaced]).filter(({ key }) => !changed.has(key));
   const all = [...others, ...forms].sort(inFormOrder);
@@ -79,7 +81,7 @@ function changeForms({ added, removed }: EvidenceChange, known: KnownForms, read
   count(removed.references, -1);
   const records = added.records.map((record) => reader.ofRecord(record));
   const gone = new Set([...removed.records.map(({ key }) => key), ...records.map(({ key }) => key), ...prints.keys()]);
-  const before = known.named([...gone]);
+  const before = known.isEmpty === true ? [] : known.named([...gone]);
   const printsBefore = new Map(before.map(({ form }) => [form.key, form.prints]));
   const printed = [...prints.values()]
     .map((entry) => withPrints(entry.mold, [...(printsBefore.get(entry.mold.key) ?? []), ...entry.prints]))
@@ -106,6 +108,7 @@ function addConnected(components: Set<number>, forms: readonly Form[], known: Kn
 
 /** The identity keys of a form, and those that a person said are the same. */
 function keysMeant(form: Form, { same }: Decided): string[] {
+  if (same.length === 0) return identityKeys(form);
   const own = new Set(identityKeys(form));
   return [...own, ...same.flatMap(([one, other]) => (own.has(one) ? [other] : own.has(other) ? [one] : []))];
 }

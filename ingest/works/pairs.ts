@@ -41,7 +41,9 @@ export function findPairs(forms: readonly Form[]): Pair[] {
   const pairs: Pair[] = [];
   for (const form of forms) {
     const { has, asks } = titleKeys(form);
-    for (const other of new Set(asks.flatMap((key) => having.get(key) ?? []))) {
+    const sharing = new Set<Form>();
+    for (const key of asks) for (const other of having.get(key) ?? []) sharing.add(other);
+    for (const other of sharing) {
       const pair = toPair(form, other);
       if (pair !== null) pairs.push(pair);
     }

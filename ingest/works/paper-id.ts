@@ -2,7 +2,7 @@
  * A paper's id as a pure function of its merged records, so that the order in which they arrive never shows. All other
  * identifiers, and every id that a part of the records would have given, are aliases.
  */
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { type Identifiers, idSchemes, toKey } from '../../graph/model/identifiers.ts';
 import { normalizeTitle } from '../titles.ts';
 import { toSurname } from './surnames.ts';
@@ -15,7 +15,7 @@ export function titleId(title: string, firstAuthor: string | undefined, year: nu
 /** The same from a title that is normalized already. */
 export function titleIdOf(normalized: string, firstAuthor: string | undefined, year: number | null): string {
   const text = `${normalized}|${firstAuthor === undefined ? '' : toSurname(firstAuthor)}|${year ?? ''}`;
-  return `title:${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
+  return `title:${hash('sha256', text).slice(0, 16)}`;
 }
 
 /**
@@ -29,6 +29,7 @@ export function chooseId(
   fallback: string,
 ): string {
   for (const scheme of idSchemes) {
+    if (identified.every(({ identifiers }) => identifiers[scheme] === undefined)) continue;
     const published = valuesOf(identified.filter(({ isPublished }) => isPublished));
     const chosen = smallest(published.length > 0 ? published : valuesOf(identified));
     if (chosen !== undefined) return toKey(scheme, chosen);

@@ -143,6 +143,7 @@ function mostPrinted(forms: readonly Form[]): Form {
 
 /** Printed identifiers of kinds that no record gives, where all strings that print one print the same. */
 function agreedOnly(printed: readonly Form[], records: readonly SourceRecord[], isOwned: (key: string) => boolean) {
+  if (printed.length === 0) return [];
   const agreed: { [scheme in Scheme]?: string } = {};
   for (const scheme of [...idSchemes, ...aliasSchemes]) {
     if (records.some(({ identifiers }) => identifiers[scheme] !== undefined)) continue;
@@ -163,6 +164,7 @@ function unite(
 ): Identifiers {
   const united: { [scheme in Scheme]?: string } = {};
   for (const scheme of [...idSchemes, ...aliasSchemes]) {
+    if (identified.every(({ identifiers }) => identifiers[scheme] === undefined)) continue;
     const of = (which: typeof identified) => which.flatMap(({ identifiers }) => identifiers[scheme] ?? []).sort();
     const value = of(identified.filter(({ isPublished }) => isPublished))[0] ?? of(identified)[0];
     if (value !== undefined) united[scheme] = value;
@@ -182,6 +184,7 @@ function longestList(preferred: Form, forms: readonly Form[]): readonly Author[]
 
 /** Of values with how often each is printed; ties to the smaller. */
 function mostFrequent<T extends string | number>(values: readonly (readonly [T | null, number])[]): T | null {
+  if (values.length === 1) return values[0]![0];
   const counts = new Map<T, number>();
   for (const [value, count] of values) if (value !== null) counts.set(value, (counts.get(value) ?? 0) + count);
   const [top] = [...counts].sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
@@ -190,6 +193,7 @@ function mostFrequent<T extends string | number>(values: readonly (readonly [T |
 
 /** Titles that say nothing of the version ("(extended abstract)"), if any. */
 function plainest(titles: readonly (readonly [string, number])[]) {
+  if (titles.length === 1) return titles;
   const plain = titles.filter(([title]) => !isDecorated(title));
   return plain.length > 0 ? plain : titles;
 }
