@@ -129,6 +129,7 @@ function toPaperLine(
     ...(hand.names === undefined ? {} : { shortNames: hand.names }),
     ...(hand.links === undefined ? {} : { links: hand.links }),
     ...(note === undefined ? {} : notesOf(note)),
+    ...(hand.doiVersion === undefined ? {} : { doiVersion: hand.doiVersion }),
     ...(pages === undefined ? {} : { pages }),
     ...(words === undefined ? {} : { words }),
     provenance: merged.provenance,

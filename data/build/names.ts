@@ -22,9 +22,9 @@ export function readHandWritten(text: string): Map<string, HandWritten> {
 
 function checked(key: string, value: unknown): HandWritten {
   if (!isObject(value)) throw wrong(key, 'an object');
-  const { names, links, type, identifiers, ...rest } = value;
+  const { names, links, type, identifiers, doiVersion, ...rest } = value;
   const [unknown] = Object.keys(rest);
-  if (unknown !== undefined) throw wrong(key, `only names, links, type and identifiers, not "${unknown}"`);
+  if (unknown !== undefined) throw wrong(key, `only names, links, type, identifiers and doiVersion, not "${unknown}"`);
   if (names !== undefined && !isTextList(names)) throw wrong(key, 'names to be a list of strings');
   if (links !== undefined && !(isTextList(links) && links.every(isUrl))) throw wrong(key, 'links to be a list of URLs');
   if (type !== undefined && !types.includes(type as PaperType))
@@ -32,6 +32,11 @@ function checked(key: string, value: unknown): HandWritten {
   if (identifiers !== undefined && !(isObject(identifiers) && Object.values(identifiers).every(isText))) {
     throw wrong(key, 'identifiers to be an object of strings');
   }
+  if (
+    doiVersion !== undefined &&
+    !(isObject(doiVersion) && isText(doiVersion.venue) && Number.isInteger(doiVersion.year))
+  )
+    throw wrong(key, 'doiVersion to have a venue and a year');
   return value as HandWritten;
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Influence } from '../../graph/model/citation.ts';
 import type { Identifiers } from '../../graph/model/identifiers.ts';
-import type { PaperType, ReaderNotes } from '../../graph/model/paper.ts';
+import type { PaperRecord, PaperType, ReaderNotes } from '../../graph/model/paper.ts';
 
 /** One line of a reference list. `raw` is the line as printed, misreadings of the scan included. */
 export interface ReferenceLine extends Pick<Influence, 'mentions' | 'where' | 'how' | 'takes'> {
@@ -29,6 +29,7 @@ export interface PaperLine extends NotesOfPaper, Pick<ReaderNotes, 'pages' | 'wo
   readonly venue: string;
   readonly type: PaperType;
   readonly identifiers: Identifiers;
+  readonly doiVersion?: PaperRecord['doiVersion'];
   /** Names under which people ask for the paper, best first. */
   readonly shortNames?: readonly string[];
   /** Addresses under which reading lists point to it. */
@@ -46,6 +47,8 @@ export interface HandWritten {
   readonly links?: readonly string[];
   /** Where the rule over venues would be wrong. */
   readonly type?: PaperType;
+  /** Where the DOI is that of another version than the copy that was read. */
+  readonly doiVersion?: PaperRecord['doiVersion'];
   /** What the paper's own copy does not state and others say of it. */
   readonly identifiers?: Identifiers;
 }

@@ -13,7 +13,10 @@ export interface LibraryView {
   versionEvidence(papers: readonly string[]): ReadonlyMap<string, VersionEvidence>;
 }
 
-export type PrintedReference = Pick<ReferenceString, 'raw' | 'title' | 'authors' | 'year' | 'venue' | 'identifiers'>;
+export type PrintedReference = Pick<
+  ReferenceString,
+  'raw' | 'title' | 'authors' | 'year' | 'venue' | 'identifiers' | 'print'
+>;
 
 /** What is known of the versions of one work. */
 export interface VersionEvidence {

@@ -4,7 +4,7 @@
  */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { type CslName, others } from '../names/name-parts.ts';
-import { type CslItem, publishedWhole } from './csl.ts';
+import { type CslItem, publishedWhole, toCsl } from './csl.ts';
 import { plainLine, toLatex } from './latex.ts';
 import { toLatexTitle } from './latex-title.ts';
 
@@ -51,9 +51,13 @@ const genreKeys: Readonly<Record<string, string>> = {
 
 const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 
-/** The items as one file; `papers` and `items` run in parallel. */
-export function toBibtex(papers: readonly StoredPaper[], items: readonly CslItem[], dialect: BibtexDialect): string {
-  return papers.map((paper, at) => printEntry(paper, items[at]!, dialect)).join('\n');
+/** @param keys by paper id */
+export function toBibtex(
+  papers: readonly StoredPaper[],
+  keys: ReadonlyMap<string, string>,
+  dialect: BibtexDialect,
+): string {
+  return papers.map((paper) => printEntry(paper, toCsl(paper, keys.get(paper.id)!), dialect)).join('\n');
 }
 
 function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): string {
@@ -71,13 +75,12 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
     ['note', latex(notes.map(plainLine).join('. '))],
     ['abstract', latex(item.abstract)],
   ];
-  const fields = [...known, ...furtherFields(further, dialect, known)];
-  const lines = fields.flatMap(([name, value]) => {
-    if (value === undefined || value === '') return [];
-    // The name of a month is a macro, which styles print in their own way.
-    return [`  ${name} = ${name === 'month' && months.includes(value) ? value : `{${value}}`},\n`];
-  });
-  const missing = missingFields(type, venueField, new Set(fields.flatMap(([name, value]) => (value ? [name] : []))));
+  const fields = [...known, ...furtherFields(further, dialect, known)].filter(([, value]) => value);
+  // The name of a month is a macro, which styles print in their own way.
+  const lines = fields.map(
+    ([name, value]) => `  ${name} = ${name === 'month' && months.includes(value!) ? value : `{${value}}`},\n`,
+  );
+  const missing = missingFields(type, venueField, new Set(fields.map(([name]) => name)));
   return `@${type}{${item.id},\n${lines.join('')}}\n${missing.length === 0 ? '' : `% Missing: ${missing.join(', ')}\n`}`;
 }
 
@@ -101,10 +104,11 @@ function furtherFields(
   dialect: BibtexDialect,
   known: readonly (readonly [string, string | undefined])[],
 ): (readonly [string, string])[] {
-  const names = new Set(known.flatMap(([name, value]) => (value === undefined || value === '' ? [] : [name])));
   return Object.entries(further).flatMap(([name, text]) => {
     const own = dialect === 'bibtex' && name === 'annotation' ? 'annote' : name;
-    return names.has(own) || !/^[a-z][\w+-]*$/.test(own) ? [] : [[own, toLatex(plainLine(text))] as const];
+    return known.some(([field, value]) => field === own && value) || !/^[a-z][\w+-]*$/.test(own)
+      ? []
+      : [[own, toLatex(plainLine(text))] as const];
   });
 }
 

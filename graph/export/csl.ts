@@ -41,10 +41,11 @@ export function toCsl(paper: StoredPaper, key: string): CslItem {
   const { volume, issue, pages, place, series, edition, editors = [], isbn, genre } = paper.print ?? {};
   const more = furtherOf(paper);
   const url = paper.url ?? (doi === undefined && arxiv !== undefined ? `https://arxiv.org/abs/${arxiv}` : null);
+  const venue = placeOfVenue(paper);
   const texts = {
-    ...Object.fromEntries(Object.entries(cslFields).map(([name, variable]) => [variable, more[name]])),
     title: paper.title,
-    ...placeOfVenue(paper),
+    'container-title': venue['container-title'],
+    publisher: venue.publisher,
     'collection-title': series,
     'publisher-place': place,
     volume,
@@ -60,9 +61,13 @@ export function toCsl(paper: StoredPaper, key: string): CslItem {
     PMCID: pmcid,
     abstract: paper.abstract,
   };
-  const known = Object.entries(texts)
-    .map(([field, text]) => [field, plainLine(text ?? '')] as const)
-    .filter(([, text]) => text !== '');
+  const known: Record<string, string> = {};
+  const add = (field: string, text: string | null | undefined) => {
+    const line = text && plainLine(text);
+    if (line) known[field] = line;
+  };
+  for (const name in cslFields) add(cslFields[name]!, more[name]);
+  for (const [field, text] of Object.entries(texts)) add(field, text);
   return {
     id: key,
     'citation-key': key,
@@ -73,7 +78,7 @@ export function toCsl(paper: StoredPaper, key: string): CslItem {
     ),
     ...people('editor', editors.map(toEditor)),
     ...(paper.year === null ? {} : { issued: { 'date-parts': [dateParts(paper.publishedOn, paper.year)] } }),
-    ...Object.fromEntries(known),
+    ...known,
   };
 }
 

@@ -6,12 +6,18 @@ import { citedVersion } from './version/cited-version.ts';
 const batchSize = 500;
 
 export async function entriesOf(engine: Engine, ids: readonly string[], signal?: AbortSignal): Promise<StoredPaper[]> {
-  const papers = await engine.storedPapers(ids);
-  return citedVersions(
-    engine,
-    papers.map((paper) => [paper]),
-    signal,
-  );
+  const entries: StoredPaper[] = [];
+  for (let start = 0; start < ids.length; start += batchSize) {
+    const papers = await engine.storedPapers(ids.slice(start, start + batchSize));
+    entries.push(
+      ...(await citedVersions(
+        engine,
+        papers.map((paper) => [paper]),
+        signal,
+      )),
+    );
+  }
+  return entries;
 }
 
 /** @param papers each with the user's own entry for it, if that is the version to describe */

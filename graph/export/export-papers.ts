@@ -75,5 +75,5 @@ function itemsOf({ papers, keys }: Exported): CslItem[] {
 function bibtex(exported: Exported, dialect: BibtexDialect): string {
   const { papers, keys, collections } = exported;
   const groups = toJabrefGroups(papers.map(({ id }) => [keys.get(id)!, collections.get(id) ?? []]));
-  return toBibtex(papers, itemsOf(exported), dialect) + groups;
+  return toBibtex(papers, keys, dialect) + groups;
 }

@@ -24,7 +24,7 @@ export function paperValues(paper: StoredPaper): Values {
   return {
     title,
     year,
-    authors: authors.map(({ name }) => name).join('; '),
+    authors: authors.map(unambiguousName).join('; '),
     venue,
     type,
     doi: identifiers.doi ?? null,
@@ -33,6 +33,12 @@ export function paperValues(paper: StoredPaper): Values {
     topics: notes?.topics?.join('; ') ?? null,
     retracted: retracted === true ? 'true' : null,
   };
+}
+
+/** "Family, Given" and "Organization," where the name as printed would be read back otherwise. */
+function unambiguousName({ name, family, isOrganization }: StoredPaper['authors'][number]): string {
+  if (isOrganization === true) return `${name},`;
+  return family !== undefined && name.endsWith(` ${family}`) ? `${family}, ${name.slice(0, -family.length - 1)}` : name;
 }
 
 /** What the newer paper takes from the older, and what else is known of a citation. */

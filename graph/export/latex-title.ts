@@ -12,7 +12,7 @@ export function toLatexTitle(title: string, names: readonly string[] = []): stri
       before += 'x';
       return `{${toLatex(`$${part}$`)}}`;
     }
-    return part.split(/([\p{L}\p{M}\p{N}]+)/u).map((word, at) => {
+    return part.split(/([\p{L}\p{M}\p{N}⁺⁻₊₋]+)/u).map((word, at) => {
       const latex = toLatex(word);
       const isKept = at % 2 === 1 && /\p{Lu}/u.test(word) && isName(word, before);
       before = (before + word).slice(-8);
@@ -24,7 +24,9 @@ export function toLatexTitle(title: string, names: readonly string[] = []): stri
 }
 
 function nameTest(title: string, names: readonly string[]): (word: string, before: string) => boolean {
-  const known = new Set(names.flatMap((name) => name.split(/[^\p{L}\p{N}]+/u)));
+  // "Amazon Aurora: …", "X-Engine: …" and "… Apache Hive" name a product.
+  const product = /^(?:Amazon |Google |Microsoft |\p{Lu}+-)\p{L}+(?=:)|\bApache \p{L}+|\bI\/Os/gu;
+  const known = new Set([...names, ...(title.match(product) ?? [])].flatMap((name) => name.split(/[^\p{L}\p{N}]+/u)));
   const isAllCapitals = !/\p{Ll}/u.test(title) && title.split(' ').length > 3;
   const isSentence = !isTitleCase(title);
   return (word, before) => {

@@ -10,7 +10,7 @@ const smallWords = new Set(
 
 /** Names that the word list has as ordinary words too. */
 const names = new Set(
-  `amazon android arctic antarctic azure berlin bloom boston brazil byzantine canada chile china chinese danish drosophila dutch earth
+  `amazon android apache arctic antarctic azure berlin bloom boston brazil byzantine canada chile china chinese danish drosophila dutch earth
    english euclidean facebook french gaussian german google greek hamming holland internet japan java linux mars monte newton
    pacific pascal python roman salmonella shanghai swiss texas turkey twitter venus wales yahoo`.split(/\s+/),
 );
@@ -40,7 +40,7 @@ export function isOrdinaryWord(word: string): boolean {
   )
     return true;
   const stem = lower.replace(
-    /^(?:anti|auto|bio|co|geo|hyper|inter|intra|meta|micro|multi|nano|neuro|non|post|pre|re|semi|sub|un)/,
+    /^(?:anti|auto|bio|co|data|geo|hyper|inter|intra|meta|micro|multi|nano|neuro|non|post|pre|re|semi|sub|un)/,
     '',
   );
   if (stem === '' || (stem.length > 3 && isListed(stem))) return true;

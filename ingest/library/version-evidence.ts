@@ -4,31 +4,40 @@ import { groupBy } from '../../graph/model/group-by.ts';
 import type { Connection } from '../../graph/sqlite/connection.ts';
 import { idList } from '../../graph/sqlite/documents.ts';
 
-/** Of those that print the same title, authors and year. More would not change what they agree on. */
+/** Of one work. More would not change what they agree on. */
 const maxReferences = 40;
 
 const ofWorks =
   'json_each(?1) AS asked CROSS JOIN works AS w ON w.id = asked.value CROSS JOIN forms AS f ON f.work = w.n';
-// The strings of a list belong to a row without a body.
+// The strings of a list belong to a row without a body. A bare identifier says nothing of a version.
 const sql = `
 SELECT w.id, 'record', r.body, r.key FROM ${ofWorks} CROSS JOIN source_records AS r ON r.n = f.record
 UNION ALL
-SELECT id, kind, json_remove(body, '$.influence'), key FROM (
-  SELECT w.id, iif(r.body IS NULL, 'line', 'reference') AS kind, s.body, r.key, row_number() OVER (PARTITION BY f.n ORDER BY r.key) AS place
-  FROM ${ofWorks} CROSS JOIN reference_strings AS s ON s.form = f.n CROSS JOIN source_records AS r ON r.n = s.record)
-WHERE kind = 'line' OR place <= ${maxReferences}
-ORDER BY 4, 3`;
+SELECT w.id, iif(r.body IS NULL, 'line', 'reference'), s.body, r.key
+  FROM ${ofWorks} CROSS JOIN reference_strings AS s ON s.form = f.n CROSS JOIN source_records AS r ON r.n = s.record
+  WHERE r.body IS NULL OR coalesce(s.body ->> 'title', s.body ->> 'year') IS NOT NULL`;
 
 export function versionEvidence(connection: Connection, ids: readonly string[]): Map<string, VersionEvidence> {
-  const byWork = groupBy(connection.all<[string, string, string]>(sql, [idList(ids)]), ([id]) => id);
+  const byWork = groupBy(
+    connection.all<[id: string, kind: string, body: string, key: string]>(sql, [idList(ids)]),
+    ([id]) => id,
+  );
   return new Map(
     [...byWork].map(([paper, rows]) => {
-      const bodies = (wanted: string) =>
-        rows.filter(([, kind]) => kind === wanted).map(([, , body]) => JSON.parse(body));
+      rows.sort((a, b) => Number(a[3] > b[3]) - Number(a[3] < b[3]));
+      const bodies = (wanted: string, limit?: number) =>
+        rows
+          .filter(([, kind]) => kind === wanted)
+          .slice(0, limit)
+          .map(([, , body]) => JSON.parse(body));
       const records = bodies('record').map((record) => ({ ...record, paper }));
       return [
         paper,
-        { records, references: bodies('reference'), listed: bodies('line').map((line) => line.identifiers) },
+        {
+          records,
+          references: bodies('reference', maxReferences),
+          listed: bodies('line').map((line) => line.identifiers),
+        },
       ];
     }),
   );

@@ -15,6 +15,7 @@ import {
   readReference,
   usualAuthors,
   usualImprint,
+  withAcronyms,
 } from './from-references.ts';
 import { type Imprint, readInstitution, withoutYear } from './imprint.ts';
 
@@ -30,9 +31,13 @@ export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noE
   const tidy = isUsers ? stated : tidied(stated);
   const imprints = references.filter((reference) => isOfVersion(reference, tidy)).map(({ imprint }) => imprint);
   const version = isUsers ? tidy : withFullVenue(tidy, imprints);
-  const { title, authors, year, publishedOn, venue, type, url } = version;
+  const { authors, year, publishedOn, venue, type, url } = version;
   const titles = [...records, ...references].flatMap((other) => other.title ?? []);
-  const properNames = [...(version.print?.properNames ?? []), ...namesInTitle(title, titles, paper.abstract)];
+  const title = isUsers ? version.title : withAcronyms(version.title, [...titles, ...paper.shortNames]);
+  const properNames = [
+    ...(version.print?.properNames ?? []),
+    ...namesInTitle(title, titles, paper.abstract ?? paper.notes?.adds ?? null),
+  ];
   const more = entry === undefined ? { ...personalFields(paper), ...version.print?.more } : (entry.print?.more ?? {});
   return {
     ...paper,
@@ -57,6 +62,11 @@ function fromReferences(paper: StoredPaper, references: readonly ReadReference[]
   const type = imprint?.type ?? (paper.type === 'webpage' ? 'webpage' : 'document');
   return {
     ...paper,
+    // The graph shows the whole reference where it has no title.
+    title:
+      type === 'article-journal' && references.every(({ title, print }) => title === null && print !== undefined)
+        ? ''
+        : paper.title,
     authors: usualAuthors(references) ?? [],
     type,
     venue: imprint?.venue || null,
@@ -78,7 +88,12 @@ function tidied(version: Version): Version {
   }
   // A remark in brackets names another version.
   const name = venue.replace(/ \((?:[^()]*(?:\d|report|version|\bTR\b)[^()]*)\)$/, '');
-  if (type === 'paper-conference') return { ...version, venue: withoutYear(name) || null };
+  if (type === 'paper-conference')
+    return {
+      ...version,
+      title: version.title.replace(/ \((?:extended|full) version\)$/i, ''),
+      venue: withoutYear(name) || null,
+    };
   if (type !== 'article-journal') return version;
   const numbers = print?.volume === undefined ? /^(.+) ((?:[A-Z]+-)?\d{1,3})(?:\((\d+)\))?$/.exec(name) : null;
   const [, journal = name, volume, issue] = numbers ?? [];
@@ -89,13 +104,14 @@ function tidied(version: Version): Version {
   };
 }
 
-function isOfVersion({ year, imprint, identifiers }: ReadReference, version: Version): boolean {
+function isOfVersion({ year, imprint, identifiers, raw }: ReadReference, version: Version): boolean {
   const volume = version.print?.volume;
   const { doi } = version.identifiers;
   if (doi !== undefined && identifiers.doi !== undefined) return identifiers.doi === doi;
   const isSameTime =
     volume === undefined || imprint.volume === undefined ? year === version.year : volume === imprint.volume;
-  return isSameTime && version.venue !== null && isSameVenue(version.venue, imprint.venue);
+  if (!isSameTime || version.venue === null) return false;
+  return raw.includes(`(${version.venue}`) || isSameVenue(version.venue, imprint.venue);
 }
 
 /** An abbreviated venue gets its known title, else the title that the references spell out. */
@@ -105,7 +121,7 @@ function withFullVenue(version: Version, imprints: readonly Imprint[]): Version 
   const ordinal = /\b\d+(?:st|nd|rd|th)\b/.exec(venue)?.[0] ?? agreed(imprints.map((imprint) => imprint.ordinal));
   const title = venueTitle(venue, year, ordinal);
   // Journals bear the names of conferences too: "IEEE Security & Privacy".
-  const isJournal = type === 'article-journal' && version.print?.volume !== undefined;
+  const isJournal = type === 'article-journal' && !/\b(?:proc|conf|symp)|^\S+$/i.test(venue);
   if (title !== null && !(isJournal && title.type !== type)) return { ...version, ...title };
   const spelled = imprints.map((imprint) => imprint.venue).filter((name) => name.length > 2 * venue.length + 10);
   return type === 'paper-conference' && !venue.includes(' ')

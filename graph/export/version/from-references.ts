@@ -5,7 +5,7 @@ import { groupBy } from '../../model/group-by.ts';
 import type { Author } from '../../model/paper.ts';
 import { surname } from '../../model/paper-label.ts';
 import { hasUnnamed } from '../../names/name-parts.ts';
-import { capitalizedWords, isTitleCase } from '../../names/proper-names.ts';
+import { capitalizedWords, isOrdinaryWord, isTitleCase } from '../../names/proper-names.ts';
 import { isSameVenue } from '../../names/venue-names.ts';
 import { publishedTypes } from './choose-record.ts';
 import { type Imprint, readImprint } from './imprint.ts';
@@ -15,16 +15,23 @@ export interface ReadReference extends PrintedReference {
 }
 
 export function readReference(reference: PrintedReference): ReadReference {
-  const { raw, title, venue } = reference;
+  const { raw, title, venue, print } = reference;
+  // Databases give the parts of a reference. Their page is often the first one only.
+  if (print?.volume !== undefined && venue !== null)
+    return { ...reference, imprint: { type: 'article-journal', venue, ...print } };
   const whole = title !== null && raw.includes(title) ? title : (title?.slice(-15) ?? '');
   const at = whole === '' ? -1 : raw.indexOf(whole);
   const fromVenue = venue !== null && raw.includes(venue) ? raw.slice(raw.indexOf(venue)) : (venue ?? '');
-  return { ...reference, imprint: readImprint(at < 0 ? fromVenue : raw.slice(at + whole.length)) };
+  return {
+    ...reference,
+    imprint: readImprint(at < 0 ? fromVenue || (/https?:.*/.exec(raw)?.[0] ?? '') : raw.slice(at + whole.length)),
+  };
 }
 
 /** The value that more than half of those have who have one. */
 export function agreed<T>(values: readonly (T | undefined)[]): T | undefined {
   const given = values.filter((value) => value !== undefined);
+  if (given.length < 2) return given[0];
   return [...groupBy(given, (value) => value)].find(([, same]) => 2 * same.length > given.length)?.[0];
 }
 
@@ -33,14 +40,19 @@ export function usualImprint(references: readonly ReadReference[]): Imprint | un
   const imprints = references
     .map(({ imprint }) => imprint)
     .filter(({ venue, issue }) => venue !== '' || issue !== undefined);
-  const count = (test: (other: Imprint) => boolean) => imprints.filter(test).length;
-  return best(imprints, ({ type, venue }) => [
-    Number(publishedTypes.has(type)),
-    count((other) => isSameVenue(other.venue, venue)),
-    Number(type !== 'document'),
-    count((other) => other.venue === venue),
-    venue.length,
-  ]);
+  const venues = [...groupBy(imprints, ({ venue }) => venue)];
+  const count = (test: (other: string) => boolean) =>
+    venues.reduce((sum, [venue, all]) => sum + (test(venue) ? all.length : 0), 0);
+  return best(
+    venues.map(([, all]) => all.find(({ type }) => type !== 'document') ?? all[0]!),
+    ({ type, venue }) => [
+      Number(publishedTypes.has(type)),
+      count((other) => isSameVenue(other, venue)),
+      Number(type !== 'document'),
+      count((other) => other === venue),
+      venue.length,
+    ],
+  );
 }
 
 /** The list of surnames that most references print in full, with the fullest given names. */
@@ -73,6 +85,16 @@ export function namesInTitle(title: string, others: readonly string[], abstract:
   const prose = abstract?.replace(/(?:\p{Lu}[\p{L}-]+ ){1,8}\(/gu, '') ?? '';
   const described = capitalizedWords(prose).filter((word) => !prose.includes(word.toLowerCase()));
   return [...printed, ...described].filter((word) => title.includes(word));
+}
+
+/** Restores acronyms that a style has put into lower case ("Cfs", "i/o"), where other spellings of the title have them. */
+export function withAcronyms(title: string, others: readonly string[]): string {
+  const mixed = others.filter((other) => other !== title && (/\p{Ll}/u.test(other) || !other.includes(' ')));
+  const acronyms = ['I/O', ...mixed.flatMap((other) => other.match(/\b[A-Za-z]+[A-Z]\w*/g) ?? [])];
+  return title.replace(/\b(?:i\/o|[A-Za-z][a-z\d]+)\b/g, (word) => {
+    const acronym = acronyms.find((one) => one.length === word.length && one.toLowerCase() === word.toLowerCase());
+    return acronym === undefined || isOrdinaryWord(word) ? word : acronym;
+  });
 }
 
 /** The first of the items with the highest merits, which are compared in order. */

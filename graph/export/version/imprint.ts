@@ -27,12 +27,12 @@ const barePages =
   /(?<![\w/(-]|\b(?:no|nos|issue)\.? |\d\.)((\d{1,3}):\d{1,3}(?= ?[-–] ?\2:)|\d{1,6}) ?[-–—−]{1,2} ?((?:\d{1,3}:)?\d{1,6})(?![\w/)-]| ?\(.*\d[-–]\d)/i;
 const volumes = [
   /\bvol(?:ume|\.)? ?((?:[A-Z]+-)?\d{1,4})\b(?:,? ?(?:no|number|issue)\.? ?(\d{1,4}))?/i,
-  /\b((?:[A-Z]+-)?\d{1,4}) ?\((\d{1,3}(?:[-–/]\d+)?)\)/,
+  /\b((?:[A-Z]+-)?\d{1,4}) ?\((?!(?:19|20)\d\d)(\d{1,4}(?:[-–/]\d+)?)\)/,
   /[\p{L}.,)] (\d{1,3}), (?:no\. ?)?(\d{1,3})(?= ?\(|, )/u,
   /(?:[\p{L}.,)] |;)(\d{1,3})(?= ?[:(,]|\.?$)/u,
 ];
 const venueEnd =
-  /\s*[([;]|[,.]? (?:vol|volume|pages?|pp?|no|ser)\b|[,.:]? (?:[A-Z]+-)?\d+(?!\w)|(?<=\p{L}{9}|\p{Lu}{3}|\p{Ll}{4}s)\. | ,/u;
+  /[()[;]| (?:[Vv]ol|[Vv]olume|pages?|pp?|[Nn]o|ser)\b| (?:[A-Z]+-)?\d+(?!\w)|\. (?=\D)(?<!\. \p{L}+..)(?<=(?:\p{L}{9}|\p{Lu}{3}|\p{Ll}{4}s)..)| ,/u;
 const ordinals =
   'first second third fourth fifth sixth seventh eighth ninth tenth eleventh twelfth thirteenth fourteenth fifteenth sixteenth seventeenth eighteenth nineteenth twentieth'.split(
     ' ',
@@ -63,7 +63,7 @@ export function readImprint(printed: string): Imprint {
   const [, volume, issue] = volumes.map((pattern) => pattern.exec(text)).find(Boolean) ?? [];
   const isMeeting = /\b(?:conf|symp|workshop|meeting)/i.test(venue);
   const isJournal = !isMeeting && volume !== undefined && (issue !== undefined || told === 'document') && venue !== '';
-  const isIn = told === 'document' && /^\W*in:? [^,.]{3}/i.test(printed) && venue !== '';
+  const isIn = told === 'document' && /^\W*[Ii]n:? [^a-z,.][^,.]{2}/.test(printed) && venue !== '';
   const type = isJournal ? 'article-journal' : isIn ? 'paper-conference' : told;
   const ordinal = /\b\d\d?(?:st|nd|rd|th)\b/.exec(venue)?.[0];
   return { type, venue, volume, issue, pages: readPages(text), ordinal, url };
@@ -107,7 +107,9 @@ export function withoutYear(venue: string): string {
 function trimmed(text: string): string {
   const bare = text.replace(/^[\s,.:;]+|[\s,:;.–-]+$/g, '');
   // The last word of "Inf. Process. Lett." is abbreviated like the others.
-  return /\p{L}\. (?:.* )?\p{Lu}\p{Ll}{1,6}$/u.test(bare) && text.includes(`${bare}.`) ? `${bare}.` : bare;
+  return /\p{L}\. (?:.* )?\p{Lu}\p{Ll}{1,8}(?<!ing|ion|\w{4}s)$/u.test(bare) && text.includes(`${bare}.`)
+    ? `${bare}.`
+    : bare;
 }
 
 function readPages(text: string): string | undefined {

@@ -1,4 +1,5 @@
 /** Papers of a subject, of the whole field or of an answer; or a reading list line by line. */
+import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
 import { RemoveList } from '../../panels/lists/remove-list.tsx';
@@ -18,15 +19,20 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
   const { actions } = useExplorer();
   const { name, groups, systems, system, readingList, topic, total = 0 } = answer;
   const papers = groups.reduce((sum, group) => sum + group.papers.length, 0);
+  const ids = [...new Set(groups.flatMap((group) => group.papers.map(({ paper }) => paper.id)))];
   return (
     <>
       <WayBack />
       <Heading>{name}</Heading>
-      {topic !== null && (
-        <button type="button" class="button topic-plan" onClick={() => actions.ask(planOf(topic))}>
-          What to read first
-        </button>
-      )}
+      <p class="button-row list-actions">
+        {topic !== null && (
+          <button type="button" class="button" onClick={() => actions.ask(planOf(topic))}>
+            What to read first
+          </button>
+        )}
+        {ids.length > 0 && <CopyBibtex ids={ids} />}
+        {ids.length > 0 && readingList !== null && <SelectAll ids={ids} />}
+      </p>
       {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}
       {readingList !== null && <ReadingList list={readingList} />}
       {system !== null && <SystemItself system={system} />}

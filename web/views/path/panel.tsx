@@ -9,6 +9,7 @@ import { Heading } from '../../panels/heading.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { count } from '../../panels/paper-words.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
+import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
@@ -116,6 +117,7 @@ function Way({ way, at, answer, labels }: WayProps) {
               What to read before {labels.get(way.at(-1)!)}
             </button>
             <CopyBibtex ids={way} />
+            <SelectAll ids={way} />
           </p>
         </>
       )}
