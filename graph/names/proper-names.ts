@@ -1,6 +1,7 @@
 /** Tells names from ordinary words in titles, so that only names keep their capitals when a style prints sentence case. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { memoize } from '../model/memoize.ts';
 
 const smallWords = new Set(
   `a an the and but or nor for so yet as at by in of off on per to up via vs with within without from into onto over under about
@@ -29,7 +30,7 @@ export function capitalizedWords(text: string): string[] {
 }
 
 /** Whether it is an English word, or made of them ("Geoscale", "Linearizability"), and not mostly a name. */
-export function isOrdinaryWord(word: string): boolean {
+export const isOrdinaryWord = memoize((word): boolean => {
   const lower = word.toLowerCase();
   if (names.has(lower)) return false;
   if (smallWords.has(lower) || isListed(lower)) return true;
@@ -50,7 +51,7 @@ export function isOrdinaryWord(word: string): boolean {
   return [...lower].some(
     (_, at) => at > 3 && at < lower.length - 3 && isListed(lower.slice(0, at)) && isListed(lower.slice(at)),
   );
-}
+});
 
 let wordList: string | undefined;
 

@@ -4,6 +4,7 @@
  * come in any order.
  */
 import { fold } from '../model/folding.ts';
+import { memoize } from '../model/memoize.ts';
 import { shorten } from '../model/shorten.ts';
 
 /**
@@ -198,15 +199,8 @@ export function isSameVenue(a: string, b: string): boolean {
   return long.length > 2 && short.join() === long.map((word) => word[0]).join('');
 }
 
-const named = new Map<string, string | null>();
-const maxRemembered = 5_000;
-
 /** null when the text names no venue. */
-export function venueName(printed: string): string | null {
-  if (named.size > maxRemembered) named.clear();
-  if (!named.has(printed)) named.set(printed, findName(printed));
-  return named.get(printed) ?? null;
-}
+export const venueName = memoize(findName);
 
 function findName(printed: string): string | null {
   const plain = printed.replace(/[{}]/g, '');

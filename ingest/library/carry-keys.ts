@@ -3,7 +3,8 @@ import { groupBy } from '../../graph/model/group-by.ts';
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
 import { isUsableKey } from '../../graph/names/citation-keys.ts';
-import type { Form } from '../works/forms.ts';
+import type { Form, FormReader } from '../works/forms.ts';
+import type { EvidenceChange } from '../works/merge-changes.ts';
 import type { MergedForms } from '../works/merge-forms.ts';
 import { toPair } from '../works/pairs.ts';
 import type { Work } from '../works/work.ts';
@@ -14,16 +15,18 @@ type FindPapers = (ids: readonly string[]) => ReadonlyMap<string, StoredPaper>;
 
 /**
  * @param former the forms of each work before the merge, by its id
+ * @param reread the present key of each form whose references are read otherwise now, by its former key
  * @returns the ids of papers whose key may have changed
  */
 export function carryKeys(
   keys: KeyRows,
   former: ReadonlyMap<string, readonly Form[]>,
   { works, aliases }: MergedForms,
+  reread: ReadonlyMap<string, string>,
   find: FindPapers,
 ): string[] {
   const owners = aliases.map(({ alias, paper }) => [alias, paper] as const);
-  const moved = keys.move(new Map([...owners, ...successors(former, works, find)]));
+  const moved = keys.move(new Map([...owners, ...successors(former, works, reread, find)]));
   const claimed = keys.setOwn(new Map(works.map((work) => [work.paper.id, ownKeys(work)])));
   const known = keys.of(works.map(({ paper }) => paper.id));
   const fresh = works.filter(({ paper }) => !known.has(paper.id)).sort((a, b) => weight(b.forms) - weight(a.forms));
@@ -57,8 +60,14 @@ function weight(forms: readonly Form[]): number {
 }
 
 /** The present id of each former work that has another one now. */
-function successors(former: ReadonlyMap<string, readonly Form[]>, works: readonly Work[], find: FindPapers) {
+function successors(
+  former: ReadonlyMap<string, readonly Form[]>,
+  works: readonly Work[],
+  reread: ReadonlyMap<string, string>,
+  find: FindPapers,
+) {
   const workOf = new Map(works.flatMap(({ paper, forms }) => forms.map(({ key }) => [key, paper.id])));
+  for (const [key, now] of reread) if (!workOf.has(key) && workOf.has(now)) workOf.set(key, workOf.get(now)!);
   const found = new Map<string, string>();
   const vanished: (readonly [string, readonly Form[]])[] = [];
   for (const [id, forms] of former) {
@@ -71,8 +80,10 @@ function successors(former: ReadonlyMap<string, readonly Form[]>, works: readonl
   if (vanished.length === 0) return found;
   const named = find(vanished.flatMap(namesOf));
   const added = groupBy(
-    works.filter(({ paper }) => !former.has(paper.id)),
-    ({ preferred }) => firstAuthor(preferred),
+    works
+      .filter(({ paper }) => !former.has(paper.id))
+      .flatMap((work) => clues(work.preferred).map((clue) => ({ clue, work }))),
+    ({ clue }) => clue,
   );
   for (const [id, forms] of vanished) {
     const [paper = corrected(forms[0]!, added)] = namesOf([id, forms]).flatMap((name) => named.get(name) ?? []);
@@ -85,11 +96,19 @@ function namesOf([id, forms]: readonly [string, readonly Form[]]): string[] {
   return [id, ...forms.flatMap(({ identifiers }) => identifierKeys(identifiers))];
 }
 
-/** An entry whose title or year was corrected leaves as one record and comes back as another. */
-function corrected(form: Form, added: ReadonlyMap<string, readonly Work[]>): StoredPaper | undefined {
-  return added.get(firstAuthor(form))?.find(({ preferred }) => toPair(form, preferred) !== null)?.paper;
+/** An entry whose title, names or year were corrected leaves as one record and comes back as another. */
+function corrected(form: Form, added: ReadonlyMap<string, readonly { work: Work }[]>): StoredPaper | undefined {
+  const alike = clues(form).flatMap((clue) => added.get(clue) ?? []);
+  return alike.find(({ work }) => toPair(form, work.preferred) !== null)?.work.paper;
 }
 
-function firstAuthor({ comparable, key }: Form): string {
-  return comparable.authors.surnames[0] ?? key;
+function clues({ comparable: { authors, compact } }: Form): string[] {
+  return compact === '' ? [] : [compact, ...authors.surnames.slice(0, 1)];
+}
+
+/** Forms by the key that they had, for printed lines that stay and whose fields change. */
+export function rereadForms({ added, removed }: EvidenceChange, reader: FormReader): Map<string, string> {
+  const before = new Map(removed.references.map((reference) => [reference.raw, reference]));
+  const again = before.size === 0 ? [] : added.references.filter(({ raw }) => before.has(raw));
+  return new Map(again.map((now) => [reader.ofReference(before.get(now.raw)!).key, reader.ofReference(now).key]));
 }

@@ -10,7 +10,7 @@ import { type Evidence, type SourceRecord, type SourceReference, withAliases } f
 import type { Decided } from '../works/clusters.ts';
 import { type Form, FormReader } from '../works/forms.ts';
 import { type MergedChange, mergeChange } from '../works/merge-changes.ts';
-import { carryKeys, keyImported } from './carry-keys.ts';
+import { carryKeys, keyImported, rereadForms } from './carry-keys.ts';
 import type { ChangeNotes } from './change-notes.ts';
 import { hashedKeysOf } from './form-keys.ts';
 import { type FormRow, FormRows, type PlacedForm } from './form-rows.ts';
@@ -153,7 +153,7 @@ export class EvidenceRows {
     this.#records.writeStrings(part, (reference) => formRows.get(reader.ofReference(reference).key) ?? null);
     // A work that lost a record cites less.
     const robbed = part.removed.records.flatMap(({ key }) => before.works.get(former.get(key)?.work ?? 0) ?? []);
-    this.#note(replaced, this.#carryKeys(before, change), {
+    this.#note(replaced, this.#carryKeys(before, change, rereadForms(part, reader)), {
       elsewhere,
       citing: [...citing, ...robbed].filter((id) => replaced.rows.has(id)),
       references: [...part.added.references, ...part.removed.references],
@@ -166,12 +166,12 @@ export class EvidenceRows {
     return { touched: touched.map(hashedKeysOf), gone: [...replaced.gone.keys()] };
   }
 
-  #carryKeys({ forms, works }: Before, { merged }: MergedChange): string[] {
+  #carryKeys({ forms, works }: Before, { merged }: MergedChange, reread: ReadonlyMap<string, string>): string[] {
     const former = groupBy(
       [...forms.values()].map(({ form }) => form),
       ({ key }) => works.get(forms.get(key)!.work)!,
     );
-    return carryKeys(this.#keys, former, merged, (ids) => this.#papers.find(ids));
+    return carryKeys(this.#keys, former, merged, reread, (ids) => this.#papers.find(ids));
   }
 
   /** Where each form belongs after a merge, and whose citations change by that. */

@@ -9,6 +9,7 @@ import { identifierKeys } from '../../graph/model/identifiers.ts';
 import { type Comparable, compareDescriptions, haveDifferentSubtitles, type Verdict } from './compare.ts';
 import type { Form } from './forms.ts';
 import { isSameLocation } from './locator.ts';
+import { looseRule } from './loose-references.ts';
 import type { Pair } from './pairs.ts';
 import { haveOpposedIdentifiers, isTellingAlone, recordRule } from './record-rules.ts';
 import { ownKeys, wordsKey } from './shared-keys.ts';
@@ -295,7 +296,9 @@ class Groups {
   }
 
   #areMerelyAlike(a: Form, b: Form): boolean {
-    const { decision, rule, similarity, share } = compareDescriptions(a.comparable, b.comparable);
+    const verdict = compareDescriptions(a.comparable, b.comparable);
+    if (looseRule(a, b, verdict) !== null) return false;
+    const { decision, rule, similarity, share } = verdict;
     return decision !== 'same' && similarity < 1 && (rule === 'inserted-words' || share < 0.66);
   }
 

@@ -22,7 +22,7 @@ import type { Comparable } from './comparable.ts';
 import { haveDifferentNumerals } from './numerals.ts';
 import { isAboutTheOther, meanOpposites } from './opposites.ts';
 import { isRecurring } from './recurring-titles.ts';
-import { compareAuthors } from './surnames.ts';
+import { type AuthorAgreement, compareAuthors, swapped } from './surnames.ts';
 import { differInSpelling, editRatio, insertsContentWords, titleSimilarity } from './title-similarity.ts';
 import { areSameVenue } from './venues.ts';
 
@@ -104,7 +104,7 @@ export function compareDescriptions(a: Comparable, b: Comparable): Verdict {
 }
 
 function weigh(a: Comparable, b: Comparable): Evidence {
-  const { share, jaccard, agreeing } = compareAuthors(a.authors, b.authors);
+  const { share, jaccard, agreeing } = agreementOf(a, b);
   return {
     similarity: titleSimilarity(a, b, similarityWithVenue),
     isEqual: a.compact === b.compact && a.compact !== '',
@@ -118,6 +118,17 @@ function weigh(a: Comparable, b: Comparable): Evidence {
     isSameGenre: a.genre === b.genre,
     isRecurring: isRecurring(a.normalized) || isRecurring(b.normalized),
   };
+}
+
+/** Under one title, authors also agree with their names swapped; and "Solr" as the author of "Apache Solr" says nothing. */
+function agreementOf(a: Comparable, b: Comparable): AuthorAgreement {
+  const plain = compareAuthors(a.authors, b.authors);
+  if (plain.share !== 0 || a.compact !== b.compact) return plain;
+  const isNamesake = ({ authors: { surnames }, normalized }: Comparable) =>
+    surnames.length === 1 && normalized.split(' ').includes(surnames[0]!);
+  if (a.words <= 3 && (isNamesake(a) || isNamesake(b))) return { share: Number.NaN, jaccard: Number.NaN, agreeing: 0 };
+  const others = [compareAuthors(swapped(a.authors), b.authors), compareAuthors(a.authors, swapped(b.authors))];
+  return others.find(({ share }) => share === 1) ?? plain;
 }
 
 function objection(a: Comparable, b: Comparable, evidence: Evidence): MatchObjection | null {

@@ -37,6 +37,8 @@ const aboutAnother = new Set(
 /** One normalized title has a word whose opposite stands in the other in its place. */
 export function meanOpposites(a: string, b: string): boolean {
   const [onlyA, onlyB] = [wordsMissingIn(a, b), wordsMissingIn(b, a)];
+  // "Vitamin C" and "Vitamin D". Scans confuse "i" and "l".
+  if ([onlyA, onlyB].every((words) => /^[b-hj-km-z]$/.test(words.join(' ')))) return true;
   return onlyA.some((word) => onlyB.some((other) => areOpposites(word, other)));
 }
 

@@ -1,6 +1,7 @@
 /** Pairs of forms that are one work by what they print, each judged by the two alone. */
 import { areOfOthers, compareDescriptions, mayBeOneWork } from './compare.ts';
 import { type Form, inFormOrder } from './forms.ts';
+import { looseRule } from './loose-references.ts';
 import { haveDifferentNumerals } from './numerals.ts';
 import { type RecordRule, recordRule } from './record-rules.ts';
 import { titleKeys } from './shared-keys.ts';
@@ -31,7 +32,7 @@ export function toPair(one: Form, other: Form): Pair | null {
   if (a.comparable.compact !== b.comparable.compact && haveDifferentNumerals(b.comparable, a.comparable)) return null;
   if (areOfOthers(a.comparable, b.comparable)) return null;
   const verdict = compareDescriptions(b.comparable, a.comparable);
-  const rule = recordRule(b, a, verdict);
+  const rule = recordRule(b, a, verdict) ?? looseRule(a, b, verdict);
   return rule === null ? null : { a, b, rule, rank: verdict.rank, records };
 }
 

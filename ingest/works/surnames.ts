@@ -13,6 +13,8 @@ export interface SurnameList {
   readonly surnames: readonly string[];
   /** "et al." stood in it: there are more authors than named. */
   readonly incomplete: boolean;
+  /** The names as printed. */
+  readonly names: readonly string[];
 }
 
 export interface AuthorAgreement {
@@ -37,7 +39,7 @@ export function toSurnames(names: readonly string[]): SurnameList {
     const surname = toSurname(bare);
     if (surname !== '' && !surnames.includes(surname)) surnames.push(surname);
   }
-  return { surnames, incomplete };
+  return { surnames, incomplete, names };
 }
 
 /**
@@ -55,6 +57,11 @@ export const toSurname = memoize((name): string => {
   for (let at = words.length - 1; at >= 0; at--) if (words[at]!.length > 1) return words[at]!;
   return words.at(-1) ?? '';
 });
+
+/** The list if its names were printed family name first, without a comma: "Lynch Nancy", "Okoro BA". */
+export function swapped({ names }: SurnameList): SurnameList {
+  return toSurnames(names.map((name) => name.replace(/^([^\s.,]{2,}) ([^\s,]+)$/, '$2 $1')));
+}
 
 export function compareAuthors(a: SurnameList, b: SurnameList): AuthorAgreement {
   const [shorter, longer] = a.surnames.length <= b.surnames.length ? [a, b] : [b, a];

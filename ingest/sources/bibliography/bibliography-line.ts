@@ -4,6 +4,7 @@ import { paperTypes } from '../../../graph/model/paper.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import { readInfluence, readNotes, readVenue } from './line-notes.ts';
 import { text, texts, year } from './line-values.ts';
+import { repairReference } from './repair-reference.ts';
 
 export interface BibliographyPaper {
   readonly record: SourceRecord;
@@ -74,7 +75,7 @@ export function readBibliographyLine(value: unknown, source: string): Bibliograp
       ...readNotes(line),
     },
     get references() {
-      references ??= (given ?? []).flatMap((entry, at) => readReference(entry, key, at + 1));
+      references ??= (given ?? []).flatMap((entry, at) => readReference(entry, key, at + 1)).map(repairReference);
       return references;
     },
     links: texts(line.links),

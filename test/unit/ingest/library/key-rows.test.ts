@@ -101,6 +101,21 @@ it('keeps the key of an entry whose year is corrected', async () => {
   expect(keyOf(library, 'corrected')).toBe('chen2019deep');
 });
 
+it('keeps the key when a reference or a name is read better', async () => {
+  const library = await temporaryLibrary();
+  const read = (title, name) => ({
+    records: [deep(0, { authors: [name] }, name)],
+    references: [reference('x', 1, { raw: 'printed', title })],
+  });
+  write(library, read('AND LYNCH', 'Chen Ailing'));
+  write(library, { ...read('Distributed algorithms', 'Ailing Chen'), removed: ['test:Chen Ailing'] });
+  expect(
+    papersOf(library)
+      .map(({ citationKey }) => citationKey)
+      .sort(),
+  ).toEqual(['ailing2019deep', 'anonndlynch']);
+});
+
 it('follows a renamed own key, and keeps it when the bibliography no longer has one', async () => {
   const library = await temporaryLibrary();
   for (const more of [{}, { citationKey: 'first' }, { citationKey: 'second' }, {}])

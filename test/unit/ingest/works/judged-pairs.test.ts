@@ -8,6 +8,7 @@ import { bundledBibliographies } from '../../../../data/index.ts';
 import { openBibliography } from '../../../../ingest/sources/bibliography/bibliography-source.ts';
 import { normalizeTitle } from '../../../../ingest/titles.ts';
 import { type MergedGraph, mergeEvidence } from '../../../support/merge-everything.ts';
+import { bundledPapers } from '../../data/bundled-files.ts';
 
 interface Side {
   title: string;
@@ -38,12 +39,16 @@ beforeAll(async () => {
     records: papers.map(({ record }) => record),
     references: papers.flatMap(({ references }) => references),
   });
+  const inFile = new Map(bundledPapers.map(({ key, references }) => [`bundled:${key}`, references]));
   const ofRecord = new Map(merged.records.map(({ key, paper }) => [key, paper]));
   for (const row of [...merged.references, ...merged.records]) {
     const names = row.authors.map(({ name }) => name);
     // A self-citation was taken to mean the citing work itself.
     const paper = row.paper ?? ('record' in row ? ofRecord.get(row.record)! : null);
     paperOf.set(keyOf({ title: row.title ?? ('raw' in row ? row.raw : ''), authors: names, year: row.year }), paper);
+    // The labels name a reference by its fields in the file, before they are repaired.
+    const { raw, title = raw, authors = [], year = null } = inFile.get(row.record)?.[row.order - 1] ?? {};
+    paperOf.set(keyOf({ title, authors, year }), paper);
   }
 });
 
@@ -69,7 +74,7 @@ describe('reference strings of the bundled bibliographies', () => {
 
   it('the near misses that people would have merged do not grow', () => {
     const missed = readJudged('judged-near-misses').filter((pair) => pair.judged === 'same' && !areMerged(pair));
-    expect(missed.length).toBeLessThanOrEqual(73);
+    expect(missed.length).toBeLessThanOrEqual(31);
   });
 
   it('the rules merge more than equal titles do, and every paper of the collection stays one, but for one with its own summary', () => {

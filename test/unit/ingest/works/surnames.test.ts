@@ -30,7 +30,7 @@ describe('author lists', () => {
 
   it('"et al." makes the union unknown, so the share stands for it', () => {
     expect(compare(['Zhu, Y.', 'et al.'], ['Y. Zhu', 'C. Curtis', 'D. Doe'])).toMatchObject({ share: 1, jaccard: 1 });
-    expect(toSurnames(['G. DeCandia et al.'])).toEqual({ surnames: ['decandia'], incomplete: true });
+    expect(toSurnames(['G. DeCandia et al.'])).toMatchObject({ surnames: ['decandia'], incomplete: true });
   });
 
   it('with nobody named nothing can be said', () => {
