@@ -3,8 +3,8 @@
  * full again at midnight UTC, or when the host says. Each key has a budget of its own, and so has asking without one.
  */
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { writeWholeSync } from '../../graph/files/write-whole.ts';
 import type { StatedBudget } from './http/answer-headers.ts';
 import { SourceFailure } from './http/failure.ts';
 import type { Spending } from './http/spending.ts';
@@ -91,10 +91,7 @@ export class Budgets implements Spending {
   /** Writes the file; called when a run ends, since a budget lost is only reckoned anew by the host's next answer. */
   save(): void {
     if (this.#file === null || this.#budgets.size === 0) return;
-    mkdirSync(dirname(this.#file), { recursive: true });
-    const beside = `${this.#file}.part`;
-    writeFileSync(beside, `${JSON.stringify(Object.fromEntries([...this.#budgets].sort()), null, 2)}\n`);
-    renameSync(beside, this.#file);
+    writeWholeSync(this.#file, `${JSON.stringify(Object.fromEntries([...this.#budgets].sort()), null, 2)}\n`);
   }
 }
 

@@ -2,9 +2,10 @@
  * Keeps the held graph in a file beside the database, so that a start need not read the whole store. The file is only a cache: one
  * that is damaged or does not fit the store is ignored and replaced.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdir, open, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { createHash } from 'node:crypto';
+import { open, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { writeWhole } from '../../files/write-whole.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { HeldGraph } from './held-graph.ts';
 import { encodeSnapshot, openSnapshot } from './snapshot-bytes.ts';
@@ -35,10 +36,13 @@ export function openSnapshotFile(
   async function save(held: HeldGraph): Promise<void> {
     try {
       const parts = encodeSnapshot({ stamp: name, held }, format);
-      await mkdir(folder, { recursive: true });
-      await replaceFile(folder, name, parts);
+      await writeWhole(file, parts, { flush: false });
+      const drafts = (await readdir(folder)).filter((other) => other.includes(name) && other.endsWith('.tmp'));
+      for (const draft of drafts) await removeAbandoned(join(folder, draft));
     } catch (error) {
-      onWarning(`The snapshot ${file} could not be written: ${messageOf(error)}. The next start will take longer.`);
+      onWarning(
+        `The snapshot ${file} could not be written: ${messageOf((error as Error).cause ?? error)}. The next start will take longer.`,
+      );
     }
   }
 
@@ -62,21 +66,6 @@ export function openSnapshotFile(
 /** Two stores never share a file, even in one folder. */
 function fingerprint(store: GraphStore): string {
   return createHash('sha256').update(`${store.kind} ${store.location}`).digest('hex').slice(0, 24);
-}
-
-/** Replaces the file atomically. */
-async function replaceFile(folder: string, name: string, parts: readonly Uint8Array[]): Promise<void> {
-  const temporary = join(folder, `${name}.${randomUUID()}.tmp`);
-  try {
-    await writeFile(temporary, parts);
-    await rename(temporary, join(folder, name));
-  } catch (error) {
-    await rm(temporary, { force: true }).catch(() => undefined);
-    throw error;
-  }
-  for (const other of await readdir(folder)) {
-    if (other.startsWith(name) && other.endsWith('.tmp')) await removeAbandoned(join(folder, other));
-  }
 }
 
 async function removeAbandoned(file: string): Promise<void> {

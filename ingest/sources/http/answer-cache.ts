@@ -4,10 +4,11 @@
  * leaves no half file. A damaged file counts as absent. Calls are synchronous, since a trip through the thread pool costs
  * more than such a small file.
  */
-import { randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { writeWholeSync } from '../../../graph/files/write-whole.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 
 export interface CachedAnswer {
@@ -43,25 +44,16 @@ export function diskCache(folder: string): AnswerCache {
     },
     async write(source, key, answer) {
       const file = fileOf(source, key);
-      const beside = `${file}.${randomUUID()}.part`;
-      const bytes = gzipSync(JSON.stringify(answer));
       try {
-        mkdirSync(dirname(file), { recursive: true });
-        writeFileSync(beside, bytes);
-        renameSync(beside, file);
+        writeWholeSync(file, gzipSync(JSON.stringify(answer)));
         if (swept.has(dirname(file))) return;
         swept.add(dirname(file));
         removeOld(dirname(file), answer.fetchedAt - longestKeptMs);
       } catch (cause) {
-        if (existsSync(beside)) rmSync(beside);
-        throw new StemmaError(
-          'store-unavailable',
-          `Answers cannot be kept in ${folder} (${(cause as Error).message}).`,
-          {
-            hint: 'Free some space, or set STEMMA_HOME to a folder that can be written to.',
-            cause,
-          },
-        );
+        throw new StemmaError('store-unavailable', `Answers cannot be kept in ${folder}: ${(cause as Error).message}`, {
+          hint: 'Free some space, or set STEMMA_HOME to a folder that can be written to.',
+          cause,
+        });
       }
     },
   };
