@@ -40,6 +40,7 @@ export const contents: readonly Section[] = [
       { name: 'library', label: 'Use it from a program' },
       { name: 'large-graphs', label: 'Bring in a whole field' },
       { name: 'back-up', label: 'Back up and move' },
+      { name: 'upgrading', label: 'Upgrade' },
       { name: 'operating', label: 'Run it for others' },
     ],
   },

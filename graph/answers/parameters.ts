@@ -39,6 +39,8 @@ export const studyTime = {
     .max(1000)
     .exactOptional()
     .describe('Hours a week'),
-  known: paperIds.exactOptional().describe('Identifiers of papers that the reader knows'),
-  more: wholeNumber(0, 99).exactOptional().describe('Papers beyond the few that a teacher would name'),
+  known: paperIds.exactOptional().meta({ description: 'Identifiers of papers that the reader knows', default: [] }),
+  more: wholeNumber(0, 99)
+    .exactOptional()
+    .meta({ description: 'Papers beyond the few that a teacher would name', default: 0 }),
 };

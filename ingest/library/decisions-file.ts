@@ -1,7 +1,7 @@
 /** Where a list's decisions lie: beside a local list, else in the home folder. */
 import { constants } from 'node:fs';
 import { access, readFile } from 'node:fs/promises';
-import { dirname, extname, isAbsolute, join } from 'node:path';
+import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 import { StemmaError } from '../../graph/model/errors.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { fileNameOf } from './list-ids.ts';
@@ -14,6 +14,15 @@ export function decisionsPath(listPath: string): string {
 /** The name from before, without the list's ending: lists that differ in it only shared one file. */
 function formerPath(listPath: string): string {
   return decisionsPath(listPath.slice(0, listPath.length - extname(listPath).length));
+}
+
+/** Where version 0.1 kept them. Such a file counts unless its "list" names another list. */
+export function formerDecisionsPaths({ id, origin }: Pick<ReadingList, 'id' | 'origin'>, home: string): string[] {
+  const byId = decisionsPath(join(home, 'lists', id));
+  if (!isAbsolute(origin)) return [byId];
+  // A posted list was a file in the home, which may have been moved since.
+  const moved = basename(dirname(origin)) === 'lists' ? [formerPath(join(home, 'lists', basename(origin)))] : [];
+  return [...new Set([formerPath(origin), ...moved, byId])];
 }
 
 /** For lists without a place of their own: addresses, standard input, what comes with Stemma, read-only folders. */
@@ -39,8 +48,7 @@ export async function findDecisions(
     const json = await readText(path);
     if (json !== null) return { path, json };
   }
-  // Version 0.1 named the file at home after the list's id, and did not require "list".
-  for (const path of [...(isAbsolute(origin) ? [formerPath(origin)] : []), decisionsPath(join(home, 'lists', id))]) {
+  for (const path of formerDecisionsPaths({ id, origin }, home)) {
     const json = await readText(path);
     if (json !== null && (listNamedIn(json) ?? id) === id) return { path, json };
   }

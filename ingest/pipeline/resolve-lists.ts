@@ -64,14 +64,19 @@ async function resolveAll(
   return entries;
 }
 
-/** An upgrade does not reopen a matched line while its paper is still a candidate. */
+/** An upgrade never reopens a matched line. A decision, or a match to another paper, still changes it. */
 function withKeptMatch(library: Library, list: string, entry: StoredEntry): StoredEntry {
-  if (entry.status !== 'ambiguous') return entry;
-  const kept = library.lists.keptMatch(list, entry.key).map((id) => paperOf(library, id));
-  const meant = entry.evidence.candidates.filter(({ id }) => kept.includes(id));
-  if (meant.length === 0) return entry;
-  const evidence = { ...entry.evidence, rule: 'earlier-version' };
-  return { ...entry, status: 'matched', confidence: meant[0]!.score, papers: meant.map(({ id }) => id), evidence };
+  if (entry.status !== 'ambiguous' && entry.status !== 'unresolved') return entry;
+  const papers = [...new Set(library.lists.keptMatch(list, entry.key).flatMap((id) => paperOf(library, id) ?? []))];
+  if (papers.length === 0) return entry;
+  // As for the weakest rules: today's do not confirm the match.
+  return {
+    ...entry,
+    status: 'matched',
+    confidence: 0.85,
+    papers,
+    evidence: { ...entry.evidence, rule: 'earlier-version' },
+  };
 }
 
 /** An entry of a bibliography means at least the work that has it as a record. A PDF means exactly that work. */

@@ -61,7 +61,7 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
       ...removed.flatMap((list) => [listKey(list), keptKey(list), ...library.evidence.keysFrom(`${listKey(list)}#`)]),
     ],
     decided: now,
-    decidedIds: idsOfChangedPairs(update.formerly, now),
+    decidedIds: [...idsOfChangedPairs(update.formerly, now), ...idsStillApart(library, now)],
   });
   library.pending.removeOf(removedRecords);
   for (const { id } of removed) library.lists.remove(id);
@@ -106,6 +106,12 @@ async function lookUpAgain(
     if (library.lists.writeEntries(list.id, await resolveAgain(library, read, placed))) changed.push(list.id);
   }
   return changed;
+}
+
+/** Version 0.2 kept "same work" decisions when it migrated a store, but did not apply them. */
+function idsStillApart(library: Library, { same }: Decided): string[] {
+  const works = library.works.find(same.flat());
+  return same.filter(([a, b]) => works.has(a) && works.has(b) && works.get(a)!.n !== works.get(b)!.n).flat();
 }
 
 function idsOfChangedPairs(before: Decided, now: Decided): string[] {

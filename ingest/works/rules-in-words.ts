@@ -43,6 +43,7 @@ const objecting: Readonly<Partial<Record<MatchObjection, string>>> = {
 
 /** Rules for lines of lists (`works/title-only.ts`, `works/cited-work.ts`, `works/untitled-citation.ts`, `pipeline/resolve/resolve-mention.ts`). */
 const ofLines: Readonly<Record<string, string>> = {
+  'earlier-version': 'an earlier version of Stemma matched it',
   'known-link': 'its link is known to lead to the paper',
   'short-name': 'its short name means the paper, or several papers',
   'similar-title': 'a similar title is known',

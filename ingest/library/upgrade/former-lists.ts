@@ -1,9 +1,13 @@
 /** Reads the lists of a store of version 0.1, with their entries and decisions. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fold } from '../../../graph/model/folding.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { bodies } from '../../../graph/sqlite/documents.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
+import { noDecisions, parseDecisions } from '../decisions.ts';
+import { formerDecisionsPaths } from '../decisions-file.ts';
 import type { Library } from '../library.ts';
 import type { StoredList, ToldRecords } from '../list-rows.ts';
 
@@ -21,7 +25,8 @@ export function addFormerLists(former: Connection, library: Library): FormerList
   const [known, decided] = [library.lists.all(), library.lists.decisions()];
   const [ids, origins] = [new Set(known.map(({ id }) => id)), new Set(known.map(({ origin }) => origin))];
   return lists.flatMap((old) => {
-    const [decisions] = bodies<string>(former, 'SELECT body FROM former_decisions WHERE list = ?', [old.id]);
+    const [stored] = bodies<string>(former, 'SELECT body FROM former_decisions WHERE list = ?', [old.id]);
+    const decisions = withFiledPairs(stored, old, dirname(library.location));
     const isSame = ({ id, origin, fingerprint }: ReadingList) =>
       (origin === old.origin || origin.startsWith(`${old.origin}~`)) &&
       fingerprint === old.fingerprint &&
@@ -33,6 +38,21 @@ export function addFormerLists(former: Connection, library: Library): FormerList
     const sql = 'SELECT body FROM former_entries WHERE list = ? ORDER BY position';
     return { list, formerId: old.id, entries: bodies<StoredEntry>(former, sql, [old.id]) };
   });
+}
+
+/** A server of 0.1 could overwrite the decisions on pairs that its job had stored. Their file still has them. */
+function withFiledPairs(stored: string | undefined, list: ReadingList, home: string): string | undefined {
+  const path = formerDecisionsPaths(list, home).find((one) => existsSync(one));
+  if (path === undefined) return stored;
+  try {
+    const json = readFileSync(path, 'utf8');
+    const { same, different } = parseDecisions(json, path);
+    if (json === stored || (JSON.parse(json).list ?? list.id) !== list.id) return stored;
+    return JSON.stringify({ ...JSON.parse(stored ?? noDecisions), same, different });
+  } catch {
+    // The next ingest of the list reports what is wrong with the file.
+    return stored;
+  }
 }
 
 function takeUnused(taken: Set<string>, wanted: string, separator: string): string {

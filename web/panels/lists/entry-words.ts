@@ -29,6 +29,7 @@ const reasons: Readonly<Record<string, string>> = {
   'short-name': 'the name means several papers',
   'unknown-identifier': 'no source knows this identifier',
   'no-title': 'the line gives no title',
+  'earlier-version': 'an earlier version of Stemma matched it',
   'known-link': 'its link is known to lead to this paper',
   identifier: 'its link carries the paper’s identifier',
 };
