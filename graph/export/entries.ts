@@ -20,6 +20,18 @@ export async function entriesOf(engine: Engine, ids: readonly string[], signal?:
   return entries;
 }
 
+export async function allEntries(engine: Engine): Promise<StoredPaper[]> {
+  const entries: StoredPaper[] = [];
+  for await (const papers of engine.store.allPapers())
+    entries.push(
+      ...(await citedVersions(
+        engine,
+        papers.map((paper) => [paper]),
+      )),
+    );
+  return entries;
+}
+
 /** @param papers each with the user's own entry for it, if that is the version to describe */
 export async function citedVersions(
   engine: Engine,

@@ -16,7 +16,7 @@ import {
   understandText,
 } from '../index.ts';
 import { someOf } from './bibtex-report.ts';
-import { entriesOf } from './entries.ts';
+import { allEntries, entriesOf } from './entries.ts';
 import { type ExportFormat, referenceFormats } from './export-formats.ts';
 import { completedText, idsIn, type Listed, listedEntries } from './export-list.ts';
 import { exportPapers, graphFormats } from './export-papers.ts';
@@ -87,8 +87,8 @@ export async function selectedEntries(
     );
     return { listed, own };
   }
-  const { ids } = await selectedPapers(engine, selection, { ...options, isGraph: false });
-  const papers = await entriesOf(engine, ids, options.signal);
+  const ids = 'all' in selection ? null : (await selectedPapers(engine, selection, { ...options, isGraph: false })).ids;
+  const papers = await (ids === null ? allEntries(engine) : entriesOf(engine, ids, options.signal));
   return { listed: papers.map((paper) => ({ paper, own: undefined, items: [] })), own: null };
 }
 

@@ -13,7 +13,7 @@ export function toLatexTitle(title: string, names: readonly string[] = []): stri
       return `{${toLatex(`$${part}$`)}}`;
     }
     return part.split(/([\p{L}\p{M}\p{N}⁺⁻₊₋]+)/u).map((word, at) => {
-      const latex = toLatex(word);
+      const latex = word === ' ' ? word : toLatex(word);
       const isKept = at % 2 === 1 && /\p{Lu}/u.test(word) && isName(word, before);
       before = (before + word).slice(-8);
       // A style would turn `$\Rightarrow$` into `$\rightarrow$`.

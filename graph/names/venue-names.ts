@@ -206,8 +206,11 @@ function findName(printed: string): string | null {
   const plain = printed.replace(/[{}]/g, '');
   const words = fold(plain).split(' ').slice(0, 40);
   const telling = words.filter((word) => !small.test(word));
+  const initials = new Set(telling.map((word) => word[0]));
   const found = known.find(
-    ({ inFull, short }) => inFull.some((name) => isIn(telling, name)) || short.some((name) => standsIn(plain, name)),
+    ({ inFull, short }) =>
+      inFull.some((name) => initials.has(name[0]![0]) && isIn(telling, name)) ||
+      short.some((name) => standsIn(plain, name)),
   );
   if (found !== undefined) return found.name;
   // "Proceedings of the 3rd Workshop on X, Boston, MA, 1999": what stands before the place and the year.
@@ -224,7 +227,8 @@ function findName(printed: string): string | null {
 function isIn(words: readonly string[], name: readonly string[]): boolean {
   const last = words.length - name.length;
   for (let at = 0; at <= last; at++) {
-    if (name.every((word, place) => isAbbreviation(words[at + place]!, word))) return true;
+    if (words[at]![0] === name[0]![0] && name.every((word, place) => isAbbreviation(words[at + place]!, word)))
+      return true;
   }
   return false;
 }

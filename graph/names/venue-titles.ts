@@ -1,5 +1,6 @@
 /** Full titles of the venues that `venue-names.ts` knows, for bibliographies. Other venues are printed as their sources name them. */
 import { fold } from '../model/folding.ts';
+import { memoize } from '../model/memoize.ts';
 import { spellingsOf, venueName } from './venue-names.ts';
 
 const conferences = new Map(
@@ -108,20 +109,25 @@ export interface VenueTitle {
  * @returns null unless every word of the printed name belongs to the title, so that a workshop never becomes its conference
  */
 export function venueTitle(printed: string, year: number | null, ordinal?: string): VenueTitle | null {
-  const name = conferences.has(printed) ? printed : venueName(printed);
+  const name = exactName(printed);
   if (name === null) return null;
   const conference = conferences.get(name);
-  const spellings = spellingsOf(name);
-  if (conference === undefined && spellings.length === 0) return null;
-  const allowed = fold([name, conference, ...spellings].join(' ')).split(' ');
-  const words = fold(printed).split(' ');
-  if (!words.every((word) => filler.test(word) || allowed.some((full) => full.startsWith(word)))) return null;
   if (name === 'PVLDB' || (name === 'VLDB' && (year ?? 0) >= firstPvldb))
     return { type: 'article-journal', venue: 'Proceedings of the VLDB Endowment' };
   if (conference === undefined) return periodical.test(name) ? journal(name, printed) : null;
   const short = name.includes(' ') || conference.includes(name) ? '' : ` (${name})`;
   return { type: 'paper-conference', venue: `Proceedings of the ${ordinal ? `${ordinal} ` : ''}${conference}${short}` };
 }
+
+const exactName = memoize((printed) => {
+  if (conferences.has(printed)) return printed;
+  const name = venueName(printed) ?? '';
+  const spellings = spellingsOf(name);
+  if (!conferences.has(name) && spellings.length === 0) return null;
+  const allowed = fold([name, conferences.get(name), ...spellings].join(' ')).split(' ');
+  const words = fold(printed).split(' ');
+  return words.every((word) => filler.test(word) || allowed.some((full) => full.startsWith(word))) ? name : null;
+});
 
 /** A name that is printed in full already stays as it is. */
 function journal(name: string, printed: string): VenueTitle {

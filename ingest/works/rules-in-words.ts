@@ -18,7 +18,7 @@ const joining: Readonly<Partial<Record<Joining, string>>> = {
   a2: 'equal short titles, authors agree, close in time',
   a3: 'equal titles, authors unknown on one side, at most 2 years apart',
   k: 'titles equal but for articles, prepositions and plurals; authors agree or are unknown',
-  w: 'equal titles without any authors',
+  w: 'equal titles of web pages or software',
   b: 'very similar titles, authors agree, close in time, no word inserted',
   b1: 'similar titles with a word inserted, same year, nearly the same authors',
   b2: 'nearly equal titles, authors unknown on one side, at most 1 year apart',

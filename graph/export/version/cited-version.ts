@@ -41,9 +41,15 @@ export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noE
   const more = entry === undefined ? { ...personalFields(paper), ...version.print?.more } : (entry.print?.more ?? {});
   return {
     ...paper,
-    ...{ title, authors: authors.length > 0 ? authors : paper.authors, year, publishedOn, venue, type, url },
+    title,
+    authors: authors.length > 0 ? authors : paper.authors,
+    year,
+    publishedOn,
+    venue,
+    type,
+    url,
     identifiers: identifiersOf(version, paper, records, references),
-    print: { ...agreedPrint(version, imprints), ...version.print, properNames, more },
+    print: Object.assign(agreedPrint(version, imprints), version.print, { properNames, more }),
   };
 }
 
@@ -61,7 +67,8 @@ function fromReferences(paper: StoredPaper, references: readonly ReadReference[]
   const { doi: _, ...identifiers } = paper.identifiers;
   const type = imprint?.type ?? (paper.type === 'webpage' ? 'webpage' : 'document');
   return {
-    ...paper,
+    year: paper.year,
+    publishedOn: null,
     // The graph shows the whole reference where it has no title.
     title:
       type === 'article-journal' && references.every(({ title, print }) => title === null && print !== undefined)
@@ -144,6 +151,7 @@ function identifiersOf(
   references: readonly ReadReference[],
 ): Identifiers {
   const { arxiv, doi: ofWork } = paper.identifiers;
+  if (arxiv === undefined && ofWork === undefined) return version.identifiers;
   const printing = references.filter(({ identifiers }) => identifiers.doi !== undefined);
   const isVague = ({ imprint, year }: ReadReference) =>
     (imprint.venue === '' || version.venue === null) && (year ?? version.year) === version.year;
@@ -156,7 +164,7 @@ function identifiersOf(
 }
 
 function known(fields: Readonly<Record<string, string | undefined>>): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(fields).filter((field): field is [string, string] => field[1] !== undefined),
-  );
+  const given: Record<string, string> = {};
+  for (const name in fields) if (fields[name] !== undefined) given[name] = fields[name];
+  return given;
 }

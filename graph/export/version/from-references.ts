@@ -2,6 +2,7 @@
 import type { PrintedReference } from '../../engine/library-view.ts';
 import { fold } from '../../model/folding.ts';
 import { groupBy } from '../../model/group-by.ts';
+import { memoize } from '../../model/memoize.ts';
 import type { Author } from '../../model/paper.ts';
 import { surname } from '../../model/paper-label.ts';
 import { hasUnnamed } from '../../names/name-parts.ts';
@@ -15,7 +16,7 @@ export interface ReadReference extends PrintedReference {
 }
 
 export function readReference(reference: PrintedReference): ReadReference {
-  const { raw, title, venue, print } = reference;
+  const { raw, title, authors, year, venue, identifiers, print } = reference;
   // Databases give the parts of a reference. Their page is often the first one only.
   if (print?.volume !== undefined && venue !== null)
     return { ...reference, imprint: { type: 'article-journal', venue, ...print } };
@@ -23,7 +24,12 @@ export function readReference(reference: PrintedReference): ReadReference {
   const at = whole === '' ? -1 : raw.indexOf(whole);
   const fromVenue = venue !== null && raw.includes(venue) ? raw.slice(raw.indexOf(venue)) : (venue ?? '');
   return {
-    ...reference,
+    raw,
+    title,
+    authors,
+    year,
+    venue,
+    identifiers,
     imprint: readImprint(at < 0 ? fromVenue || (/https?:.*/.exec(raw)?.[0] ?? '') : raw.slice(at + whole.length)),
   };
 }
@@ -40,6 +46,7 @@ export function usualImprint(references: readonly ReadReference[]): Imprint | un
   const imprints = references
     .map(({ imprint }) => imprint)
     .filter(({ venue, issue }) => venue !== '' || issue !== undefined);
+  if (imprints.length < 2) return imprints[0];
   const venues = [...groupBy(imprints, ({ venue }) => venue)];
   const count = (test: (other: string) => boolean) =>
     venues.reduce((sum, [venue, all]) => sum + (test(venue) ? all.length : 0), 0);
@@ -55,6 +62,8 @@ export function usualImprint(references: readonly ReadReference[]): Imprint | un
   );
 }
 
+const familyOf = memoize((name) => fold(surname(name)));
+
 /** The list of surnames that most references print in full, with the fullest given names. */
 export function usualAuthors(references: readonly PrintedReference[]): readonly Author[] | undefined {
   const lists = references.map(({ authors, raw }) =>
@@ -63,7 +72,7 @@ export function usualAuthors(references: readonly PrintedReference[]): readonly 
       : authors,
   );
   if (lists.length === 1) return lists[0];
-  const groups = groupBy(lists, (authors) => authors.map(({ name }) => fold(surname(name))).join());
+  const groups = groupBy(lists, (authors) => authors.map(({ name }) => familyOf(name)).join());
   const usual = best([...groups.values()], (same) => [
     Math.sign(same[0]!.length),
     Number(!hasUnnamed(same[0]!)),
@@ -75,7 +84,7 @@ export function usualAuthors(references: readonly PrintedReference[]): readonly 
 
 /** Words that keep their capital where others print the title in sentence case, or wherever the abstract has them. */
 export function namesInTitle(title: string, others: readonly string[], abstract: string | null): string[] {
-  if (!isTitleCase(title)) return [];
+  if ((abstract === null && others.every((other) => other === title)) || !isTitleCase(title)) return [];
   const sentences = others.filter((other) => !isTitleCase(other));
   // Many authors forget their braces, so a third of them is enough.
   const printed = [...groupBy(sentences.flatMap(capitalizedWords), (word) => word)].flatMap(([word, all]) =>
@@ -91,6 +100,7 @@ export function namesInTitle(title: string, others: readonly string[], abstract:
 export function withAcronyms(title: string, others: readonly string[]): string {
   const mixed = others.filter((other) => other !== title && (/\p{Ll}/u.test(other) || !other.includes(' ')));
   const acronyms = ['I/O', ...mixed.flatMap((other) => other.match(/\b[A-Za-z]+[A-Z]\w*/g) ?? [])];
+  if (acronyms.length === 1 && !title.includes('i/o')) return title;
   return title.replace(/\b(?:i\/o|[A-Za-z][a-z\d]+)\b/g, (word) => {
     const acronym = acronyms.find((one) => one.length === word.length && one.toLowerCase() === word.toLowerCase());
     return acronym === undefined || isOrdinaryWord(word) ? word : acronym;

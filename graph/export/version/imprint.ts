@@ -60,7 +60,7 @@ export function readImprint(printed: string): Imprint {
   const told = typeOfPrintedVenue(venue);
   if (told === 'report' || (told === 'document' && report.test(text)))
     return { ...readInstitution(text, 'report'), url };
-  const [, volume, issue] = volumes.map((pattern) => pattern.exec(text)).find(Boolean) ?? [];
+  const [, volume, issue] = volumes.find((pattern) => pattern.test(text))?.exec(text) ?? [];
   const isMeeting = /\b(?:conf|symp|workshop|meeting)/i.test(venue);
   const isJournal = !isMeeting && volume !== undefined && (issue !== undefined || told === 'document') && venue !== '';
   const isIn = told === 'document' && /^\W*[Ii]n:? [^a-z,.][^,.]{2}/.test(printed) && venue !== '';
