@@ -4,6 +4,7 @@
  */
 import type { SchemaPart } from '../../graph/sqlite/migrations.ts';
 import { keepKeysOfLibrary } from './released-keys.ts';
+import { indexFormsAgain } from './upgrade/index-forms.ts';
 
 const tables = `
 CREATE TABLE library_state (
@@ -108,7 +109,15 @@ ${keepMatches};
 
 export const libraryPart: SchemaPart = {
   name: 'library',
-  steps: [tables, importedCitations, citationKeys, keepKeysOfLibrary, pendingReferences, releasedMatches],
+  steps: [
+    tables,
+    importedCitations,
+    citationKeys,
+    keepKeysOfLibrary,
+    pendingReferences,
+    releasedMatches,
+    indexFormsAgain,
+  ],
 };
 
 export const tableNames: readonly string[] = libraryPart.steps

@@ -65,6 +65,17 @@ it('the next ingest applies a "same work" decision that is stored but not in for
   expect([...(await stores.graph.resolve(pair)).values()]).toEqual([pair[0], pair[0]]);
 });
 
+it("finds the works of 0.2 by today's keys, whatever keys that version stored", async () => {
+  const place = await homeWith(fixture('557a6dd', 'sqlite').files);
+  const old = new Connection(join(place.home, 'stemma.db'));
+  old.exec('UPDATE form_keys SET key = key + 1');
+  old.close();
+  const { search } = (await place.open()).library;
+  expect(search.papersWith(search.titleKeys('Tidal Clocks for Coastal Networks'), 1)).toMatchObject([
+    { id: 'doi:10.1000/a' },
+  ]);
+});
+
 describe('a file of 0.1', () => {
   const { files, shown } = fixture('88d1ac1', 'sqlite');
 

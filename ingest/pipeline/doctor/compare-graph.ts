@@ -52,7 +52,11 @@ async function differingPapers({ papers, aliases, citations }: FollowedPapers, g
     const cites = wanted.get(paper.id) ?? new Set();
     // A citation of a paper that the library does not name here shows in the count alone.
     const isCitingSame = counts?.references === cites.size && sameMembers(cites, found.get(paper.id) ?? new Set());
-    return asText(row) === asText(paper) && !wronglyNamed.has(paper.id) && isCitingSame;
+    // Neo4j does not tell an empty group of fields from a missing one.
+    const empty = { print: {}, notes: {} };
+    return (
+      asText({ ...empty, ...row }) === asText({ ...empty, ...paper }) && !wronglyNamed.has(paper.id) && isCitingSame
+    );
   };
   return papers.filter((paper) => !isSame(paper)).map(({ id }) => id);
 }
