@@ -1,5 +1,6 @@
 /** Runs an ingest for a command: shows progress, handles Ctrl-C. */
 import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import { executePlan, type IngestPlan } from '../../app/ingest-plan.ts';
 import { StemmaError } from '../../graph/index.ts';
 import type { IngestOptions, IngestReport, Stores } from '../../ingest/index.ts';
@@ -11,6 +12,8 @@ export function runPlan(
   plan: IngestPlan,
   options: { json: boolean; always: boolean; home: string; isKillable?: boolean },
 ): Promise<IngestReport | null> {
+  // V8 would let the heap grow to four times the live data before it collects, and an ingest makes much garbage.
+  setFlagsFromString('--heap-growing-percent=40');
   return withProgress(options.json, (hooks) => executePlan(stores, plan, { ...options, ...hooks }), options);
 }
 

@@ -1,0 +1,47 @@
+/**
+ * `npm run bench:ingest`: what `stemma ingest` costs offline in an empty home, beside citation-js merely parsing the same BibTeX.
+ * The inputs are IEEE VIS's 2,867 papers from `STEMMA_CORPUS`, and made-up papers with the words of their titles.
+ * `--only=WORD` runs the inputs with this word in their name.
+ */
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { bibtexOf, type MadePaper, madePaper, wosExport } from '../support/made-exports.ts';
+import { commandCost, nodeCost } from './command-cost.ts';
+
+const { values } = parseArgs({ options: { only: { type: 'string', default: '' } } });
+const corpus = process.env.STEMMA_CORPUS;
+if (corpus === undefined) throw new Error('Set STEMMA_CORPUS to the folder of the test data.');
+const folder = join(import.meta.dirname, '../../../ingest');
+const lines = (await readFile(join(corpus, 'graphs/vis-1990-2016.jsonl'), 'utf8')).trimEnd().split('\n');
+const vis = lines.map((line) => JSON.parse(line) as MadePaper);
+const words = vis.flatMap(({ title }) => title.match(/\p{L}+/gu) ?? []);
+const madeBibtex = (length: number) => bibtexOf(Array.from({ length }, (_, n) => madePaper(n, 1990 + (n % 35), words)));
+
+const inputs = {
+  'vis-2867.bib': () => bibtexOf(vis),
+  'made-2867.bib': () => madeBibtex(2867),
+  'made-10000.bib': () => madeBibtex(10_000),
+  'made-28670.bib': () => madeBibtex(28_670),
+  'wos-500-with-20000-references.txt': () => wosExport(500, 40, [words]),
+  'wos-5000-with-200000-references.txt': () => wosExport(5000, 40, [words]),
+};
+const parseOnly = `require('@citation-js/plugin-bibtex');
+  new (require('@citation-js/core').Cite)(fs.readFileSync(process.argv[1], 'utf8'), { forceType: '@biblatex/text', generateGraph: false })`;
+
+async function ingestCost(input: string) {
+  const home = join(folder, 'home');
+  await rm(home, { recursive: true, force: true });
+  return commandCost(['ingest', input], { STEMMA_HOME: home });
+}
+
+await mkdir(folder, { recursive: true });
+console.log('| input | stemma ingest | citation-js, parsing | ratio of CPU time |\n| --- | --- | --- | --- |');
+for (const [name, make] of Object.entries(inputs).filter(([each]) => each.includes(values.only))) {
+  const file = join(folder, name);
+  await writeFile(file, make());
+  const ours = await ingestCost(file);
+  const peer = name.endsWith('.bib') ? await nodeCost(['--eval', parseOnly, file], {}) : null;
+  console.log(`| ${name} | ${ours.cost} | ${peer?.cost ?? ''} | ${peer ? (ours.cpu / peer.cpu).toFixed(1) : ''} |`);
+}
+if ('demo'.includes(values.only)) console.log(`| demo | ${(await ingestCost('--bundled')).cost} | | |`);
