@@ -1,10 +1,12 @@
 /** Turns the inputs that a user names into the plan of an ingest, and runs it. */
+
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { bundledBibliographies, bundledList } from '../data/index.ts';
 import { fold, identifierKeys, StemmaError } from '../graph/index.ts';
 import { parsePaperIdentifier } from '../graph/model/identifiers.ts';
+import { checkListSize } from '../graph/model/input-limits.ts';
 import {
   collectionInput,
   decisionsTexts,
@@ -214,7 +216,12 @@ export async function standardInputList(format?: string): Promise<ListText> {
 
 async function readStandardInput(): Promise<Buffer> {
   const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
+  let size = 0;
+  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
+    size += chunk.length;
+    checkListSize('Standard input', size);
+    chunks.push(chunk);
+  }
   return Buffer.concat(chunks);
 }
 

@@ -5,12 +5,10 @@ import type { Express } from 'express';
 import type { Config } from '../app/config.ts';
 import { StemmaError } from '../graph/index.ts';
 import { checkExposure, type Exposure } from './http/safety.ts';
-import { refuseUnreadable } from './http/unreadable.ts';
+import { maxHeaderSize, refuseUnreadable } from './http/unreadable.ts';
 
 export const defaultPort = 4747;
 const portsTried = 50;
-/** Bytes of address and headers. A question may name as many papers as `bounds.ids` allows, such as all that the reader has read. */
-const maxHeaderSize = 512 * 1024;
 /** How long running requests may take when the server closes; after that their connections are cut. */
 const drainMs = 3000;
 

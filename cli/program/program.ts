@@ -68,7 +68,7 @@ function addIngest(program: Command): void {
     .command('ingest')
     .argument(
       '[lists...]',
-      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML or plain text: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title',
+      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed and EndNote: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title',
     )
     .description('read lists, find their papers, fetch their references and citing works')
     .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')
@@ -103,7 +103,7 @@ function addImport(program: Command): void {
     .command('import')
     .argument(
       '<files...>',
-      'papers.csv and citations.csv, Pajek .net, .graphml, or JSON Lines of papers with references',
+      'papers.csv and citations.csv (or .tsv, .xlsx), Pajek .net, .graphml, or JSON Lines of papers with references',
     )
     .description('import an existing citation graph')
     .option('--name <name>', "the source's name with every citation (default: the first file's)")

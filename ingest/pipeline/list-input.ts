@@ -1,13 +1,15 @@
 /** A reading list as a person names it: found, read, and given an id that it keeps. */
+
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { StemmaError } from '../../graph/model/errors.ts';
+import { checkLength, checkListSize } from '../../graph/model/input-limits.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { assignListIds } from '../library/list-ids.ts';
 import type { PostedList } from '../library/posted-lists.ts';
 import { postedAsFile } from '../library/upgrade/posted-files.ts';
-import { decodeText, longestBibliography } from '../read/entry/decode-text.ts';
+import { decodeText } from '../read/entry/decode-text.ts';
 import type { ReadListResult } from '../read/entry/read-item.ts';
 import {
   binaryFormats,
@@ -90,9 +92,7 @@ export async function readListFile(path: string, options: ListOptions = {}): Pro
     );
   }
   if (hasPdfEnding(path)) return pdfList([await localPdf(path, path)]);
-  if (info.size > longestBibliography) {
-    throw new StemmaError('too-large', `${path} has ${info.size} bytes; a list may have ${longestBibliography}.`);
-  }
+  checkListSize(path, info.size);
   const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
     throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
   });
@@ -219,6 +219,9 @@ function readGiven(input: ListText, known: readonly ReadingList[], home: string 
       ? `${standardInput}:${result.title}`
       : (postedAsFile(input, known, home) ?? input.origin);
   const former = known.find((list) => list.origin === origin);
+  // What a release has stored stays readable.
+  for (const { line, mentions } of former?.text === text ? [] : result.items)
+    for (const { record } of mentions) checkLength('title', record?.title, `${input.name}, line ${line}`);
   const list: ReadingList = {
     id: former?.id ?? '',
     title: former?.titleGiven === true ? former.title : result.title,

@@ -23,7 +23,7 @@ const script = new Script('read()');
 export function readWithinLimits<T extends object>(name: string, length: number, read: () => T): T {
   const result = withinTime(name, shortestLimit + length * timePerCharacter, read);
   if (leftAfter(result, smallestResult + length * growth) === 0)
-    throw tooCostly(name, 'grows too much when it is read');
+    throw tooCostly(name, `grows too much when it is read: the limit is ${growth} times its length`);
   return result;
 }
 
@@ -37,7 +37,11 @@ function withinTime<T>(name: string, limitMs: number, read: () => T): T {
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
       const { user, system } = process.cpuUsage(before);
-      if ((user + system) / 1000 >= limitMs * 0.9) throw tooCostly(name, 'takes too long to read for its length');
+      if ((user + system) / 1000 >= limitMs * 0.9)
+        throw tooCostly(
+          name,
+          `takes too long to read: the limit for its length is ${(limitMs / 1000).toFixed(1)} s of processor time`,
+        );
     }
   }
 }

@@ -117,7 +117,8 @@ function fromExpress(error: unknown): HttpProblem | undefined {
   const type = 'type' in error ? error.type : undefined;
   if (error instanceof URIError) return new HttpProblem('bad-input', 'The URL is not correctly percent-encoded.');
   if (type === 'entity.parse.failed') return new HttpProblem('bad-input', 'The body is not valid JSON.');
-  if (type === 'entity.too.large') return new HttpProblem('too-large', 'The body is too large.');
+  if (type === 'entity.too.large' && 'limit' in error)
+    return new HttpProblem('too-large', `The body is larger than the limit of ${Number(error.limit) / 1e6} MB.`);
   if (error.status === 415)
     return new HttpProblem('unsupported-media-type', 'The charset or encoding of the body is not supported.');
   if (typeof error.status === 'number' && error.status >= 400 && error.status < 500) {

@@ -3,6 +3,8 @@ import { STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { HttpProblem, problemBody, problemKinds } from './problem.ts';
 
+/** Bytes of address and headers. A question may name as many papers as `bounds.ids` allows, such as all that the reader has read. */
+export const maxHeaderSize = 512 * 1024;
 /** A client that still sends would lose the answer if its connection were cut at once. */
 const patienceMs = 2000;
 
@@ -16,7 +18,7 @@ export function refuseUnreadable(error: NodeJS.ErrnoException, socket: Duplex): 
   }
   const problem =
     error.code === 'HPE_HEADER_OVERFLOW'
-      ? new HttpProblem('headers-too-large', 'The address and the headers are too long.', {
+      ? new HttpProblem('headers-too-large', `The URL and the headers are longer than ${maxHeaderSize / 1024} KB.`, {
           hint: 'Name many papers in the body of a POST: /api/graph and /api/export take one.',
         })
       : new HttpProblem('bad-input', 'This is not a valid HTTP request.');

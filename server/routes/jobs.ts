@@ -6,7 +6,7 @@ import { EventsReply } from '../http/events.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { isEnded } from '../jobs/jobs.ts';
 import { startPosted } from '../jobs/resume.ts';
-import { jobPage, jobParams, longestList, newListBody, runningJob } from '../schemas/jobs.ts';
+import { jobPage, jobParams, maxEncodedList, newListBody, runningJob } from '../schemas/jobs.ts';
 import { listParams, noQuery } from '../schemas/parameters.ts';
 
 export const jobRoutes: readonly AnyRoute[] = [
@@ -31,7 +31,7 @@ export const jobRoutes: readonly AnyRoute[] = [
     writes: true,
     query: noQuery,
     body: newListBody,
-    longestBody: 4 * longestList,
+    longestBody: Math.ceil(maxEncodedList / 1e6) * 1e6,
     response: runningJob,
     handle: async ({ body }, { config, jobs }) => {
       const path = await keepPosted(config.home, body);

@@ -1,6 +1,8 @@
 /** Ingests: those that this server runs, and the journal of all. */
+
 import { z } from 'zod';
 import { entryKind } from '../../graph/answers/entry-parts.ts';
+import { maxListBytes } from '../../graph/model/input-limits.ts';
 import { listFormats } from '../../ingest/index.ts';
 
 const stage = z.strictObject({
@@ -33,8 +35,8 @@ const line = z.strictObject({
     .describe('What it means, as far as is known; `id`: null when the graph did not have it'),
 });
 
-/** Characters; a reference manager exports a few thousand papers in them. */
-export const longestList = 10_000_000;
+/** Base64 writes three bytes as four characters. */
+export const maxEncodedList = 4 * Math.ceil(maxListBytes / 3);
 
 export const runningJob = z
   .strictObject({
@@ -84,13 +86,13 @@ export const newListBody = z
     text: z
       .string()
       .min(1)
-      .max(longestList)
+      .max(maxListBytes)
       .optional()
       .describe('Markdown, BibTeX, RIS, CSL-JSON, HTML or a paper a line'),
     bytes: z
       .base64()
       .min(1)
-      .max(2 * longestList)
+      .max(maxEncodedList)
       .optional()
       .describe('A file of any format that is read, binary ones too, in base64'),
     url: z

@@ -152,9 +152,6 @@ const begun = { job: null, read: null, rejected: new Set<string>(), failure: nul
 const isRunning = ({ status }: RunningJob) => status === 'waiting' || status === 'running';
 
 function failureOf(error: unknown): AddedList['failure'] {
-  if (error instanceof ApiError && error.code === 'too-large') {
-    return { message: 'This list is too large for the page.', hint: 'Read it on the command line: stemma ingest FILE' };
-  }
   if (error instanceof ApiError) return { message: error.message, hint: error.hint };
   return { message: error instanceof Error ? error.message : String(error), hint: null };
 }

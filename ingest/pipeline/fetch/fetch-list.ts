@@ -2,10 +2,11 @@
  * A list by its address: public addresses over https unless the caller allows more, each redirect checked like the first
  * address, within a time and a size, and only what can be text. The environment's proxy is honored.
  */
+
 import { isIP } from 'node:net';
 import type { Response } from 'undici';
 import { isStemmaError, StemmaError } from '../../../graph/model/errors.ts';
-import { longestBibliography } from '../../read/entry/decode-text.ts';
+import { maxListBytes } from '../../../graph/model/input-limits.ts';
 import {
   BadRedirect,
   follow,
@@ -62,7 +63,7 @@ interface Limits extends FetchOptions {
  *   is no text, `source-unavailable` when the host does not answer in time or with an error
  */
 export async function fetchList(address: string, options: FetchOptions = {}): Promise<FetchedList> {
-  const { timeoutMs = 30_000, largest = longestBibliography, permits = isPublicAddress } = options;
+  const { timeoutMs = 30_000, largest = maxListBytes, permits = isPublicAddress } = options;
   const late = AbortSignal.timeout(timeoutMs);
   const deadline = options.signal === undefined ? late : AbortSignal.any([late, options.signal]);
   const limits: Limits = { ...options, timeoutMs, largest, permits, deadline };

@@ -59,7 +59,11 @@ async function* itemsOf(open: () => AsyncIterable<string>, file: string, warn: W
     return first.slice(at + 1).flatMap((row) => toItem!(row) ?? []);
   };
   try {
-    for await (const record of pipeline(open(), parse(parserOptions(await headOf(open()), knownColumns)), () => {})) {
+    // An error waits behind the records before it, so that its line is known.
+    const parser = parse({ ...parserOptions(await headOf(open()), knownColumns), skip_records_with_error: true });
+    parser.on('skip', (error) => parser.push(error));
+    for await (const record of pipeline(open(), parser, () => {})) {
+      if (record instanceof Error) throw record;
       const row = reader.read(record);
       const item = row && toItem?.(row);
       if (item) yield item;

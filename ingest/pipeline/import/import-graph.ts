@@ -2,9 +2,11 @@
  * Imports ready graphs into the library. Loops and repeats are counted, papers that are only named become stubs, nothing is
  * dropped silently. Importing again changes nothing.
  */
+
 import { stat } from 'node:fs/promises';
 import { extname, resolve } from 'node:path';
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { checkLength } from '../../../graph/model/input-limits.ts';
 import { type LeftOut, StagedGraph, stagingFiles } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
@@ -132,7 +134,7 @@ const mostWaiting = 200_000;
 async function stageItems(
   staged: StagedGraph,
   items: AsyncIterable<ReadyItem>,
-  { name, reversed }: ImportOptions,
+  { name, reversed, slice }: ImportOptions,
 ): Promise<LeftOut> {
   const leftOut = { repeated: 0, untitled: 0 };
   const waiting = new Map<string, string[]>();
@@ -142,6 +144,9 @@ async function stageItems(
     waiting.clear();
   };
   for await (const item of items) {
+    // One odd work must not stop the import of a snapshot, which its user cannot edit.
+    if ('paper' in item && slice === undefined)
+      checkLength('title', item.paper.title ?? item.paper.id, `Paper "${item.paper.id.slice(0, 80)}"`);
     if ('citation' in item) {
       const { citing, cited } = item.citation;
       const [from, to] = reversed === true ? [cited, citing] : [citing, cited];

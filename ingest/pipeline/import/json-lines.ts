@@ -26,7 +26,7 @@ export async function* jsonLines(path: string, shorten = (line: string) => line)
 
 const chunkSize = 1 << 20;
 /** Works with thousands of authors have a few megabytes. */
-const longestLine = 100 * chunkSize;
+const longestLine = 50_000_000;
 
 async function* linesOf(path: string): AsyncGenerator<string> {
   const file = createReadStream(path, { highWaterMark: chunkSize });
@@ -39,7 +39,7 @@ async function* linesOf(path: string): AsyncGenerator<string> {
       const lines = text.split('\n');
       lines[0] = begun + lines[0];
       begun = lines.pop()!;
-      if (begun.length > longestLine) throw new Error('a line has over 100 MB');
+      if (begun.length > longestLine) throw new Error(`a line has over ${longestLine / 1e6} MB`);
       yield* lines;
     }
   } catch (cause) {

@@ -2,7 +2,9 @@
  * Reads a bibliography in BibTeX or biblatex: one entry, one item. citation-js knows the LaTeX, the names and the types; it
  * gets one entry at a time, and only the fields that say which paper is meant, so that no entry and no field sinks another.
  */
+
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { checkLength } from '../../../graph/model/input-limits.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
 import { plainText, prepareLatex, strippedLatex, verbatim } from '../csl/bibtex-latex.ts';
@@ -64,6 +66,8 @@ export function readBibtexList(text: string, options: { readonly name: string })
       skipped.push({ line: entry.line, text: entry.raw.slice(0, 200), reason: 'shared data' });
       continue;
     }
+    for (const field of latexFields)
+      checkLength('field', entry.fields.get(field), `${options.name}, line ${entry.line}`);
     const { rest, cited } = splitCited(entry);
     const read = readEntry(rest, keys, groups);
     entries.push(cited === undefined ? read.entry : { ...read.entry, references: readCited(cited) });

@@ -2,7 +2,9 @@
  * A CSL item, from whichever reader, as the entry of a bibliography. Tolerates what real files hold: dates of one null, years
  * as text, titles as lists, names in one piece.
  */
+
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { checkLength } from '../../../graph/model/input-limits.ts';
 import { type PaperType, type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import { editorName } from '../../../graph/names/name-parts.ts';
@@ -91,6 +93,8 @@ const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
 };
 
 export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry {
+  for (const field of ['title', 'abstract', 'container-title'])
+    checkLength('field', text(item[field]), `Line ${context.line}`);
   const urls = [...new Set([...texts(item.URL), ...(context.urls ?? [])])].filter((url) => url.includes('.'));
   const identifiers = { ...cslIdentifiers(item), ...context.identifiers };
   const written = peopleOf(item.author);

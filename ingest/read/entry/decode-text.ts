@@ -1,10 +1,9 @@
 /** Bytes of a bibliography or list as text; binary and oversized files are refused. */
+
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { checkListSize, maxListBytes } from '../../../graph/model/input-limits.ts';
 import { FileDecoder } from './encoding.ts';
 import { checkListText, refuseBinary } from './list-text.ts';
-
-/** Characters of a bibliography. Its readers are linear; about 40,000 entries with abstracts. */
-export const longestBibliography = 50_000_000;
 
 export interface DecodedText {
   readonly text: string;
@@ -13,13 +12,13 @@ export interface DecodedText {
 
 const headLength = 1000;
 
-/** @throws StemmaError `bad-input` for a binary file, `too-large` beyond `longestBibliography` bytes */
+/** @throws StemmaError `bad-input` for a binary file, `too-large` beyond `maxListBytes` bytes */
 export function decodeText(
   content: Uint8Array,
   name: string,
   { charset = null }: { charset?: string | null } = {},
 ): DecodedText {
-  checkFileSize(name, content.length);
+  checkListSize(name, content.length);
   const bytes = Buffer.from(content.buffer, content.byteOffset, content.byteLength);
   refuseBinary(bytes.toString('latin1', 0, 16), name);
   const decoder = new FileDecoder(bytes, charset);
@@ -31,29 +30,17 @@ export function decodeText(
   return { text, encoding: decoder.encoding };
 }
 
-/** @throws StemmaError `too-large` */
-export function checkFileSize(name: string, size: number): void {
-  if (size <= longestBibliography) return;
-  throw new StemmaError(
-    'too-large',
-    `${name} is larger than the limit of ${longestBibliography / 1e6} MB for a list.`,
-    {
-      hint: 'Split it into several files.',
-    },
-  );
-}
-
 /**
  * A bibliography's text without byte order mark, with `\n` line ends.
- * @throws StemmaError `bad-input` for binary content, `too-large` beyond `longestBibliography`
+ * @throws StemmaError `bad-input` for binary content, `too-large` beyond `maxListBytes`
  */
 export function checkBibliographyText(text: string, name: string): string {
-  checkFileSize(name, text.length);
+  checkListSize(name, text.length);
   // A lone carriage return ends a line only in the files of old Macs, which have nothing else.
   const lone = text.includes('\n') ? '' : '\n';
   const clean = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, (end) => (end === '\r' ? lone : '\n'));
   // Signatures of binary files stand at the beginning, NUL anywhere.
-  checkListText(clean.slice(0, headLength).replace(/^[ \t>*+-]+/gm, ''), name, longestBibliography);
+  checkListText(clean.slice(0, headLength).replace(/^[ \t>*+-]+/gm, ''), name, maxListBytes);
   const nul = clean.indexOf('\u0000');
   if (nul >= 0) {
     const line = clean.slice(0, nul).split('\n').length;

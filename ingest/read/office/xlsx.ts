@@ -1,6 +1,7 @@
 /** An Excel workbook as tab-separated text. Each row keeps its number as its line; its links follow in a last column. */
+
 import { StemmaError } from '../../../graph/model/errors.ts';
-import { longestBibliography } from '../entry/decode-text.ts';
+import { maxListBytes } from '../../../graph/model/input-limits.ts';
 import { select, textOf, type XmlElement } from '../entry/xml.ts';
 import { serialDate } from '../records/dates.ts';
 import { maxColumns } from '../table/delimited.ts';
@@ -50,11 +51,8 @@ async function openWorkbook(bytes: Buffer, file: string): Promise<Workbook> {
   let size = 0;
   const grow = (length: number) => {
     size += length;
-    if (size > longestBibliography)
-      throw new StemmaError(
-        'too-large',
-        `${file} holds more than the limit of ${longestBibliography / 1e6} MB of text.`,
-      );
+    if (size > maxListBytes)
+      throw new StemmaError('too-large', `${file} holds more than the limit of ${maxListBytes / 1e6} MB of text.`);
   };
   return { file, parts, strings, isDateStyle, epoch: is1904 ? 1462 : 0, grow };
 }

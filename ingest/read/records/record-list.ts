@@ -1,5 +1,7 @@
 /** The records of a table or a database export as a reading list, with the references that they cite. */
+
 import { parseDoi } from '../../../graph/model/identifiers.ts';
+import { checkLength } from '../../../graph/model/input-limits.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import type { CitedReference, ReadListResult } from '../entry/read-item.ts';
@@ -13,6 +15,8 @@ export function recordList(
   name: string,
   notes: readonly string[] = [],
 ): ReadListResult {
+  for (const { line, fields } of records)
+    for (const value of Object.values(fields)) checkLength('field', value, `${name}, line ${line}`);
   const dates = records.map(({ fields }) => fields.date ?? fields.year ?? '');
   const order = dateOrderOf(dates);
   const { entries, outside } = withReferences(

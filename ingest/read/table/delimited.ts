@@ -69,6 +69,8 @@ export function parserOptions(text: string, score: HeaderScore): Options {
     ltrim: separator !== '\t',
     relax_quotes: true,
     relax_column_count: true,
+    // Beyond the width of an Excel sheet separators count as text, so that the limit of a row applies to them.
+    ignore_last_delimiters: 16_384,
     max_record_size: maxRowBytes,
   };
 }

@@ -1,6 +1,7 @@
 /** From what a person pasted or dropped to the lists that are sent. */
 
 import { parsePaperIdentifier } from '../../../graph/model/identifiers.ts';
+import { checkListSize } from '../../../graph/model/input-limits.ts';
 import type { NewList } from '../../api/adding-client.ts';
 
 /** The list to which papers come that are added one by one. */
@@ -45,6 +46,7 @@ function isFew(text: string): boolean {
 /** A file as it is: the server tells its encoding. */
 export function fileList(file: File): Promise<NewList> {
   return new Promise((resolve, reject) => {
+    checkListSize(file.name, file.size);
     const reader = new FileReader();
     reader.onload = () => resolve({ name: file.name, bytes: String(reader.result).replace(/^[^,]*,/, '') });
     reader.onerror = () => reject(new Error(`${file.name} cannot be read.`));
