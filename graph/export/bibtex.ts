@@ -5,7 +5,7 @@
 import type { PaperType, StoredPaper } from '../index.ts';
 import { type CslName, others } from '../names/name-parts.ts';
 import { type CslItem, publishedWhole, toCsl } from './csl.ts';
-import { plainLine, toLatex } from './latex.ts';
+import { plainLine, toLatex, withRareAccents } from './latex.ts';
 import { toLatexTitle } from './latex-title.ts';
 
 export type BibtexDialect = 'bibtex' | 'biblatex';
@@ -69,6 +69,13 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
   const known: readonly (readonly [string, string | undefined])[] = [
     ...wordFields(paper, item, venueField),
     ...(dialect === 'bibtex' ? bibtexFields(paper, item) : biblatexFields(paper, item)),
+    // The standard styles print no eprint.
+    [
+      'howpublished',
+      dialect === 'bibtex' && type === 'misc' && paper.venue === null && further.howpublished === undefined
+        ? item.number
+        : undefined,
+    ],
     ['isbn', latex(item.ISBN)],
     ['doi', verbatim(item.DOI)],
     ['url', verbatim(item.URL)],
@@ -78,7 +85,8 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
   const fields = [...known, ...furtherFields(further, dialect, known)].filter(([, value]) => value);
   // The name of a month is a macro, which styles print in their own way.
   const lines = fields.map(
-    ([name, value]) => `  ${name} = ${name === 'month' && months.includes(value!) ? value : `{${value}}`},\n`,
+    ([name, value]) =>
+      `  ${name} = ${name === 'month' && months.includes(value!) ? value : `{${dialect === 'bibtex' && name !== 'url' ? withRareAccents(value!) : value}}`},\n`,
   );
   const missing = missingFields(type, venueField, new Set(fields.map(([name]) => name)));
   return `@${type}{${item.id},\n${lines.join('')}}\n${missing.length === 0 ? '' : `% Missing: ${missing.join(', ')}\n`}`;
@@ -114,7 +122,9 @@ function furtherFields(
 
 /** A preprint without venue is no article of a journal but `@misc` with its eprint number, as arXiv itself recommends. */
 function formOf(type: PaperType, item: CslItem, dialect: BibtexDialect): Form {
-  const isBare = type === 'article' && item['container-title'] === undefined;
+  const isPreprint =
+    type === 'article' || (type === 'article-journal' && item.number !== undefined && item.DOI === undefined);
+  const isBare = isPreprint && item['container-title'] === undefined;
   if (dialect === 'bibtex' && type === 'thesis' && /master/i.test(item.genre ?? '')) return ['mastersthesis', 'school'];
   // biblatex wants to be told what kind of report it is, and takes this one for the usual kind.
   if (type === 'report' && item.genre === undefined) return ['techreport', 'institution'];

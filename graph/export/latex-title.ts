@@ -30,10 +30,14 @@ function nameTest(title: string, names: readonly string[]): (word: string, befor
   const isAllCapitals = !/\p{Ll}/u.test(title) && title.split(' ').length > 3;
   const isSentence = !isTitleCase(title);
   return (word, before) => {
-    if (known.has(word)) return true;
+    if (known.has(word)) {
+      // "Azure Data Lake: … for Big Data" has the word as part of a name only once.
+      if (before !== '' && title.indexOf(word) < title.indexOf(':')) known.delete(word);
+      return true;
+    }
     if (isAllCapitals) return !isOrdinaryWord(word);
-    // Styles keep a capital at the start and after a colon, but not after the end of a sentence.
-    if (/.\p{Lu}|\p{N}/u.test(word) || /(?:[?!]|\p{L}{4}\.) $/u.test(before)) return true;
+    // Styles keep a capital at the start and after a colon, but not after a quotation mark or the end of a sentence.
+    if (/.\p{Lu}|\p{N}/u.test(word) || /(?:[?!]|\p{L}{4}\.) $|^\P{L}$/u.test(before)) return true;
     const isFirst = /(?:^|: |[—–-] |—)\P{L}*$/u.test(before);
     if (word.length === 1) return word !== 'A' || !isFirst;
     return (isSentence && !isFirst) || !isOrdinaryWord(word);

@@ -31,6 +31,7 @@ const commands: Readonly<Record<string, string>> = {
   '‒': '--',
   '―': '---',
   '−': '$-$',
+  '★': '$\\star$',
   '⁄': '/',
   ʼ: "'",
   '′': "$'$",
@@ -111,13 +112,22 @@ function special(chars: string): string {
   const plain = chars.normalize('NFKC');
   for (const [kind, all] of Object.entries(scriptChars))
     if (all.includes(chars[0]!)) return `$${kind}{${plain.replaceAll('−', '-')}}$`;
-  const [letter, ...marks] = chars.replace(/^ı(?=.)/, 'i').normalize('NFD');
-  if (/[a-z]/i.test(letter!) && marks.length > 0 && marks.every((mark) => mark in accents))
-    return marks.reduce((inner, mark) => `{\\${accents[mark]!.replace(/\w/, '$& ')}${inner}}`, letter!);
+  const composed = chars.replace(/^ı(?=.)/, 'i').normalize('NFC');
+  if (composed.search(beyondPdflatex) < 0) return accented(composed);
   // Ligatures, narrow spaces, Roman numerals and mathematical alphabets.
-  const hasPlainForm =
-    plain !== chars && chars.search(beyondPdflatex) >= 0 && !/[\u3000-\ud7ff\uff00-\uffef]/.test(chars);
+  const hasPlainForm = plain !== chars && !/[\u3000-\ud7ff\uff00-\uffef]/.test(chars);
   return hasPlainForm ? escaped(plain) : chars;
+}
+
+function accented(char: string): string {
+  const [letter = '', ...marks] = char.normalize('NFD');
+  if (!/[a-z]/i.test(letter) || !marks.every((mark) => mark in accents)) return char;
+  return marks.reduce((inner, mark) => `{\\${accents[mark]!.replace(/\w/, '$& ')}${inner}}`, letter);
+}
+
+/** Writes rarer letters, such as those of Vietnamese, with commands too. For classic BibTeX only: biber garbles them. */
+export function withRareAccents(latex: string): string {
+  return /[^ -~]/.test(latex) ? latex.replace(/\p{Script=Latin}\p{M}*/gu, accented) : latex;
 }
 
 const withArgument =

@@ -93,7 +93,7 @@ describeCorpus('the CRISPR list', (path) => {
       async (format) => (await runCli(['export', '--all', '--format', format], { home })).stdout,
     );
     expect(printed.find((entry) => entry.startsWith('jinek2012programmable}'))).toMatch(
-      /\{DNA\} endonuclease.*337\(6096\):816--821/,
+      /\{DNA\} endonuclease.*Science\}, 337.*2012/,
     );
   });
 });

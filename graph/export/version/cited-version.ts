@@ -117,6 +117,7 @@ function isOfVersion({ year, imprint, identifiers, raw }: ReadReference, version
   if (doi !== undefined && identifiers.doi !== undefined) return identifiers.doi === doi;
   const isSameTime =
     volume === undefined || imprint.volume === undefined ? year === version.year : volume === imprint.volume;
+  if (version.type === 'report' && imprint.issue !== undefined && imprint.issue === version.print?.issue) return true;
   if (!isSameTime || version.venue === null) return false;
   return raw.includes(`(${version.venue}`) || isSameVenue(version.venue, imprint.venue);
 }
@@ -124,7 +125,9 @@ function isOfVersion({ year, imprint, identifiers, raw }: ReadReference, version
 /** An abbreviated venue gets its known title, else the title that the references spell out. */
 function withFullVenue(version: Version, imprints: readonly Imprint[]): Version {
   const { venue, year, type } = version;
-  if (venue === null || !['paper-conference', 'article-journal', 'document'].includes(type)) return version;
+  if (venue === null)
+    return { ...version, venue: agreed(imprints.map((imprint) => imprint.venue || undefined)) ?? null };
+  if (!['paper-conference', 'article-journal', 'document'].includes(type)) return version;
   const ordinal = /\b\d+(?:st|nd|rd|th)\b/.exec(venue)?.[0] ?? agreed(imprints.map((imprint) => imprint.ordinal));
   const title = venueTitle(venue, year, ordinal);
   // Journals bear the names of conferences too: "IEEE Security & Privacy".

@@ -90,7 +90,7 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
       source: sourceName,
       title,
       authors: data.authorships.flatMap(({ author, raw_author_name }) =>
-        toAuthor(author?.display_name ?? raw_author_name, author?.orcid),
+        toAuthor(printedName(author?.display_name, raw_author_name), author?.orcid),
       ),
       year,
       publishedOn: date,
@@ -111,6 +111,11 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
     },
     ...(references === null ? {} : { references }),
   };
+}
+
+/** OpenAlex: an author's profile may have the name in another script than the paper prints. */
+function printedName(ofProfile: string | null | undefined, onPaper: string | null | undefined) {
+  return ofProfile == null || /[^\P{L}\p{Script=Latin}]/u.test(ofProfile) ? onPaper || ofProfile : ofProfile;
 }
 
 function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {

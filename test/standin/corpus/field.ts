@@ -48,7 +48,11 @@ export function fieldCorpus(works): Corpus {
 function entryOf(work) {
   return {
     title: work.display_name ?? work.title ?? '',
-    authors: (work.authorships ?? []).flatMap(({ author }) => author?.display_name ?? []),
+    // One name serves all hosts, and only OpenAlex's profiles have Cyrillic ones for papers in English.
+    authors: (work.authorships ?? []).flatMap(
+      ({ author, raw_author_name }) =>
+        (/\p{Script=Cyrillic}/u.test(author?.display_name) && raw_author_name) || (author?.display_name ?? []),
+    ),
     year: work.publication_year ?? null,
     venue: work.primary_location?.source?.display_name ?? null,
     type: work.type === 'book' ? 'book' : 'article-journal',

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { bibtexWarnings, transliterated } from '../../../../graph/export/bibtex-report.ts';
 import { exportPapers } from '../../../../graph/export/export-papers.ts';
 import { mapWorks } from '../../../../ingest/sources/crossref/mapping.ts';
+import { mapWorks as mapOpenAlex } from '../../../../ingest/sources/openalex/mapping.ts';
 import { hardCases } from './hard-cases.ts';
 import { readAndExport } from './read-and-export.ts';
 import { storedPaper } from './sample-papers.ts';
@@ -16,6 +17,12 @@ it('keeps the parts of names that Crossref states', () => {
   expect(exportPapers([storedPaper({ ...record, id: 'a' })], 'bibtex')).toContain(
     '{Ruiz Molina, Ana and {Coast Guard Norway}}',
   );
+});
+
+it("takes the name that the paper prints where OpenAlex's profile has another script", () => {
+  const authorships = [{ author: { display_name: 'А. Берг' }, raw_author_name: 'Anna Berg' }];
+  const [{ record }] = mapOpenAlex({ id: 'W1', title: 'Tides', authorships }, { thisYear: 2026 }).items;
+  expect(record.authors).toEqual([{ name: 'Anna Berg' }]);
 });
 
 it('reports missing fields and what pdflatex cannot print, and writes no topics as keywords', () => {

@@ -22,6 +22,8 @@ export const hardCases = [
   [...ris('Coast Guard Norway,', 'Board, Mary'), 'author = {{Coast Guard Norway} and Board, Mary}'],
   [...ris('Berg A.B.', 'Okoro BA', 'de Wit J.-P.'), 'author = {Berg, A. B. and Okoro, B. A. and de Wit, J.-P.}'],
   [...json({ author: [{ family: 'Nguyễn Văn', given: 'Đức' }] }), tex`Nguy{\~{\^e}}n V{\u a}n, `],
+  kept('author', tex`Nguy{\~{\^e}}n, Vi{\d e}t`),
+  [...json({ number: 'arXiv:1706.03762' }), 'howpublished = {arXiv:1706.03762}'],
   [...json({ author: ['J. Gray et al.'] }), 'author = {Gray, J. and others}'],
   [...bib('year', 2019, 'BergTide'), '@article{BergTide,'],
   [...json({ id: 'http://zotero.org/users/1/items/AB', note: 'Citation Key: bergTide' }), '@article{bergTide,'],
@@ -43,6 +45,8 @@ export const hardCases = [
   titled('Ca<sup>2+</sup> at ≥ 5 μm in the 3′ end', tex`{Ca$^{2+}$} at $\geq$ 5 $\mu$m in the 3$'$ end`),
   titled("Dynamo: Amazon's Highly Available Key-value Store", "Dynamo: {Amazon}'s Highly Available Key-value Store"),
   titled('Bayesian Models of Markov Chains in Greenland', '{Bayesian} Models of {Markov} Chains in {Greenland}'),
+  titled('X-Engine: A Storage Engine', '{X}-{Engine}: A Storage Engine'),
+  titled('“Tides” Reconsidered', "``{Tides}'' Reconsidered"),
   titled('Is vitamin A safe? A review', 'Is vitamin {A} safe? {A} review'),
   titled('THE ROLE OF DNA IN AGING', 'THE ROLE OF {DNA} IN AGING'),
 ];
