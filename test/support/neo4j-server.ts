@@ -38,6 +38,8 @@ export interface Neo4jSetup {
   readonly pageCache?: string;
   /** What the server's own importer is told before the first start: files and how to read them. */
   readonly importing?: readonly string[];
+  /** The name of its one database; default `neo4j`. */
+  readonly database?: string;
   /** It is measured, so it runs as it does for users. */
   readonly isMeasured?: boolean;
 }
@@ -50,7 +52,7 @@ export async function startNeo4j(setup: Neo4jSetup = {}): Promise<Neo4jServer> {
   const home = mkdtempSync(join(tmpdir(), 'stemma-neo4j-'));
   const port = await freePort();
   const address = { url: `bolt://127.0.0.1:${port}`, user: 'neo4j', password: randomBytes(12).toString('hex') };
-  configure(home, port, { heap, pageCache });
+  configure(home, port, { heap, pageCache }, setup.database);
   await administer(lib, home, ['dbms', 'set-initial-password', address.password]);
   if (importing !== undefined) await administer(lib, home, ['database', 'import', 'full', 'neo4j', ...importing]);
   let process_ = await launch(lib, home, address, options);
@@ -116,12 +118,13 @@ async function freePort(): Promise<number> {
   return address.port;
 }
 
-function configure(home: string, port: number, memory: { heap: string; pageCache: string }): void {
+function configure(home: string, port: number, memory: { heap: string; pageCache: string }, database = 'neo4j'): void {
   mkdirSync(join(home, 'conf'));
   mkdirSync(join(home, 'logs'));
   const settings = [
     `server.bolt.listen_address=127.0.0.1:${port}`,
     `server.bolt.advertised_address=127.0.0.1:${port}`,
+    `initial.dbms.default_database=${database}`,
     'server.http.enabled=false',
     `server.memory.heap.max_size=${memory.heap}`,
     `server.memory.pagecache.size=${memory.pageCache}`,
