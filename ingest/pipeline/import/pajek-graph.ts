@@ -1,7 +1,9 @@
 /** Pajek networks (`.net`) and projects (`.paj`): `*Vertices` with labels, then arcs or edges as pairs, lists or a matrix. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { decodeStream } from '../../read/entry/encoding.ts';
 import { type ReadyItem, readyPaper } from './ready-graph.ts';
 
 /** Reads line number `row` of a section; null: it does not fit. */
@@ -20,8 +22,9 @@ const sections = new Map<string, ReadRow>([
 /** Parts of a project that have a `*Vertices` section of values. */
 const valueParts = new Set(['partition', 'vector', 'permutation', 'cluster', 'hierarchy']);
 
-export async function* readPajek(path: string): AsyncGenerator<ReadyItem> {
-  const input = createReadStream(path, 'utf8');
+export async function* readPajek(path: string, warn: (message: string) => void): AsyncGenerator<ReadyItem> {
+  const onLegacy = (encoding: string) => warn(`${path} is not UTF-8 and was read as ${encoding}; check its accents.`);
+  const input = Readable.from(decodeStream(createReadStream(path), onLegacy));
   let section: string | null = null;
   let [number, row, isNetwork] = [0, 0, true];
   try {

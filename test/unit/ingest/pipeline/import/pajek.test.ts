@@ -8,7 +8,7 @@ async function read(text) {
   const path = join(await temporaryFolder(), 'graph.net');
   await writeFile(path, text);
   const items = [];
-  for await (const { paper, citation } of readPajek(path))
+  for await (const { paper, citation } of readPajek(path, () => {}))
     items.push(paper ? [paper.title, paper.year] : `${citation.citing}>${citation.cited}`);
   return items;
 }
@@ -29,6 +29,15 @@ it.each([
     '2>1',
     '3>1',
     '3>2',
+  ]);
+});
+
+it.each([
+  ['latin1', ''],
+  ['utf16le', '\uFEFF'],
+])('keeps accents in %s', async (encoding, mark) => {
+  expect(await read(Buffer.from(`${mark}*Vertices 1\n1 "Müller über Netze"\n`, encoding))).toEqual([
+    ['Müller über Netze', null],
   ]);
 });
 
