@@ -153,10 +153,11 @@ function wordFields(
   ];
 }
 
-function bibtexFields({ type, identifiers }: StoredPaper, item: CslItem): (readonly [string, string | undefined])[] {
+function bibtexFields({ identifiers }: StoredPaper, item: CslItem): (readonly [string, string | undefined])[] {
   const [year, month, day] = item.issued?.['date-parts'][0] ?? [];
   return [
-    ['type', latex(genreOf(type, item))],
+    // Styles name the usual kind themselves, and would print this field as "Phd thesis".
+    ['type', item.genre === 'PhD thesis' ? undefined : latex(item.genre)],
     ['address', inOnePiece(item['publisher-place'])],
     ['year', year === undefined ? undefined : String(year)],
     ['month', month === undefined ? undefined : months[month - 1]],

@@ -47,6 +47,7 @@ export const hardCases = [
   titled('Bayesian Models of Markov Chains in Greenland', '{Bayesian} Models of {Markov} Chains in {Greenland}'),
   titled('X-Engine: A Storage Engine', '{X}-{Engine}: A Storage Engine'),
   titled('“Tides” Reconsidered', "``{Tides}'' Reconsidered"),
+  [...json({ type: 'thesis', genre: 'PhD thesis', publisher: 'MIT' }), 'school = {MIT},\n}'],
   titled('Is vitamin A safe? A review', 'Is vitamin {A} safe? {A} review'),
   titled('THE ROLE OF DNA IN AGING', 'THE ROLE OF {DNA} IN AGING'),
 ];
