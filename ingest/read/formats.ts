@@ -4,6 +4,7 @@ import { readBibtexList } from './bibtex/bibtex.ts';
 import { citationJs } from './csl/citation-js.ts';
 import { readCslJsonList } from './csl-json/csl-json.ts';
 import type { BinaryFormat, TextFormat } from './entry/format.ts';
+import { xmlParser } from './entry/xml.ts';
 import { bbl } from './latex/bbl.ts';
 import { readHtmlList } from './markdown/html.ts';
 import { readMarkdownList } from './markdown/markdown.ts';
@@ -37,6 +38,7 @@ const registered = {
     aliases: ['rdf'],
     hasRecords: true,
     detect: (head) => /^\s*(?:<\?xml[^>]*>\s*)?<rdf:RDF\b/.test(head),
+    load: xmlParser,
     read: readZoteroRdf,
   },
   html: {

@@ -1,21 +1,12 @@
 /** GraphML: nodes with their attributes, edges from the citing to the cited paper. */
 import { readFile, stat } from 'node:fs/promises';
-import { XMLParser } from 'fast-xml-parser';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { decodeBytes } from '../../read/entry/encoding.ts';
+import { mapElements, select, type XmlElement } from '../../read/entry/xml.ts';
 import { type ReadyItem, readyPaper, toAuthors, toYear } from './ready-graph.ts';
 
 /** The whole document is held while it is read; larger graphs come as CSV. */
 const largestDocument = 200_000_000;
-
-const repeated = new Set(['node', 'edge', 'data', 'key', 'graph']);
-
-interface Element {
-  readonly id?: string;
-  readonly source?: string;
-  readonly target?: string;
-  readonly data?: readonly { readonly key: string; readonly '#text'?: string }[];
-}
 
 export async function* readGraphml(path: string): AsyncGenerator<ReadyItem> {
   const { size } = await stat(path);
@@ -24,46 +15,38 @@ export async function* readGraphml(path: string): AsyncGenerator<ReadyItem> {
       hint: 'Give the graph as papers.csv and citations.csv instead.',
     });
   }
-  const { names, graph } = parseDocument(decodeBytes(await readFile(path)), path);
-  for (const [at, node] of (graph.node ?? []).entries()) {
-    if (node.id === undefined) throw new StemmaError('bad-input', `${path}, node ${at + 1}: expected an id.`);
-    yield { paper: paperOf(node.id, attributesOf(node, names)) };
-  }
-  for (const [at, { source, target }] of (graph.edge ?? []).entries()) {
-    if (source === undefined || target === undefined) {
-      throw new StemmaError('bad-input', `${path}, edge ${at + 1}: expected a source and a target.`);
+  const xml = decodeBytes(await readFile(path));
+  const names = new Map<string, string>();
+  const counts = { node: 0, edge: 0 };
+  const items = mapElements({ xml, file: path }, ['key', 'node', 'edge'], (element): ReadyItem | null => {
+    const { id, source, target, 'attr.name': name } = element.attributes;
+    if (element.name === 'key') {
+      if (id !== undefined && name !== undefined) names.set(id, name);
+      return null;
     }
-    yield { citation: { citing: source, cited: target } };
-  }
-}
-
-function parseDocument(text: string, path: string) {
-  const parser = new XMLParser({
-    ignoreAttributes: false,
-    attributeNamePrefix: '',
-    parseTagValue: false,
-    parseAttributeValue: false,
-    removeNSPrefix: true,
-    isArray: (name, _path, _isLeaf, isAttribute) => !isAttribute && repeated.has(name),
+    const kind = element.name === 'node' ? 'node' : 'edge';
+    counts[kind]++;
+    if (kind === 'node' && id !== undefined) return { paper: paperOf(id, attributesOf(element, names)) };
+    if (kind === 'edge' && source !== undefined && target !== undefined)
+      return { citation: { citing: source, cited: target } };
+    const expected = kind === 'node' ? 'an id' : 'a source and a target';
+    throw new StemmaError('bad-input', `${path}, ${kind} ${counts[kind]}: expected ${expected}.`);
   });
-  let document: {
-    graphml?: { key?: { id: string; 'attr.name'?: string }[]; graph?: { node?: Element[]; edge?: Element[] }[] };
-  };
-  try {
-    document = parser.parse(text, true);
-  } catch (cause) {
-    throw new StemmaError('bad-input', `${path}: not well-formed XML (${(cause as Error).message}).`, { cause });
-  }
-  const graph = document.graphml?.graph?.[0];
-  if (graph === undefined) throw new StemmaError('bad-input', `${path}: expected a <graphml> with a <graph>.`);
-  const names = new Map(
-    (document.graphml?.key ?? []).map(({ id, 'attr.name': name }) => [id, (name ?? id).toLowerCase()]),
-  );
-  return { names, graph };
+  if (!/[<:]graphml\b/.test(xml)) throw new StemmaError('bad-input', `${path}: expected a <graphml> with a <graph>.`);
+  yield* items.filter((item) => item !== null);
 }
 
-function attributesOf({ data = [] }: Element, names: ReadonlyMap<string, string>): Map<string, string> {
-  return new Map(data.map(({ key, '#text': text }) => [names.get(key) ?? key.toLowerCase(), text ?? '']));
+/** By name in lower case. Elements inside a value, such as yEd's shapes, are no part of it. */
+function attributesOf(node: XmlElement, names: ReadonlyMap<string, string>): Map<string, string> {
+  return new Map(
+    select(node, 'data').map(({ attributes: { key = '' }, children }) => [
+      (names.get(key) ?? key).toLowerCase(),
+      children
+        .filter((child) => typeof child === 'string')
+        .join('')
+        .trim(),
+    ]),
+  );
 }
 
 function paperOf(id: string, attributes: ReadonlyMap<string, string>) {

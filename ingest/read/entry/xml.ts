@@ -17,7 +17,7 @@ export function xmlParser(): typeof import('htmlparser2') {
 }
 
 /**
- * Maps the outermost elements that have one of these names.
+ * Maps the outermost elements that have one of these names; with `*`, the children of the root.
  * @throws StemmaError `bad-input` for an element that is not closed, `too-large`
  */
 export function mapElements<T>(
@@ -35,7 +35,8 @@ export function mapElements<T>(
         if (++depth > maxDepth)
           throw new StemmaError('too-large', `${file} is nested more than ${maxDepth} levels deep.`);
         const element = { name: tag.slice(tag.indexOf(':') + 1), attributes, children: [] };
-        if (open.length === 0 && !names.includes(element.name)) return;
+        const isWanted = names.includes(element.name) || (depth === 2 && names.includes('*'));
+        if (open.length === 0 && !isWanted) return;
         if (open.length === 0) [elements, line] = [0, lineAt(parser.startIndex)];
         if (++elements > maxRecordElements)
           throw new StemmaError('too-large', `${file}: a record has more than ${maxRecordElements} XML elements.`);
@@ -45,7 +46,10 @@ export function mapElements<T>(
       ontext: (text) => open.at(-1)?.children.push(text),
       onclosetag(tag, isImplied) {
         if (isImplied && !xml.startsWith('/>', parser.endIndex - 1))
-          throw new StemmaError('bad-input', `${file} is damaged or cut off: <${tag.slice(0, 40)}> is not closed.`);
+          throw new StemmaError(
+            'bad-input',
+            `${file} is not well-formed XML, or is cut off: <${tag.slice(0, 40)}> is not closed.`,
+          );
         depth--;
         const element = open.pop();
         if (element !== undefined && open.length === 0) results.push(map(element, line));

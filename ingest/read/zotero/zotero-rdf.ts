@@ -3,11 +3,11 @@
  * its notes and its files by name, and one for each collection. Items become those of Zotero's JSON, so that one table of
  * types and fields does for both.
  */
-import { XMLParser } from 'fast-xml-parser';
-import { StemmaError } from '../../../graph/model/errors.ts';
+import { groupBy } from '../../../graph/model/group-by.ts';
 import { bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { ReadListResult } from '../entry/read-item.ts';
+import { mapElements, select, type XmlElement } from '../entry/xml.ts';
 import { isZoteroPart, zoteroEntry } from './zotero.ts';
 import { collectionPaths } from './zotero-collections.ts';
 
@@ -55,39 +55,18 @@ export function readZoteroRdf(text: string, options: { readonly name: string }):
   };
 }
 
-function partsOf(text: string, name: string): Part[] {
-  const parser = new XMLParser({
-    ignoreAttributes: false,
-    attributeNamePrefix: '',
-    removeNSPrefix: true,
-    parseTagValue: false,
-    captureMetaData: true,
-    isArray: (_, path, __, isAttribute) => !isAttribute && String(path).includes('.'),
-  });
-  let root: Element | undefined;
-  try {
-    root = (parser.parse(text, true) as { readonly RDF?: Element }).RDF;
-  } catch (cause) {
-    throw new StemmaError('bad-input', `${name} is no XML: ${cause instanceof Error ? cause.message : cause}`, {
-      cause,
-    });
-  }
-  const start = XMLParser.getMetaDataSymbol() as unknown as keyof Element;
-  const found = Object.entries(root ?? {}).flatMap(([tag, elements]) =>
-    (Array.isArray(elements) ? (elements as readonly Element[]) : []).map((element) => ({
-      name: tag,
-      element,
-      at: (element[start] as { readonly startIndex?: number } | undefined)?.startIndex ?? 0,
-    })),
-  );
-  let line = 1;
-  let counted = 0;
-  return found
-    .sort((a, b) => a.at - b.at)
-    .map(({ at, ...part }) => {
-      for (; counted < at; counted++) if (text[counted] === '\n') line++;
-      return { ...part, line };
-    });
+function partsOf(xml: string, file: string): Part[] {
+  return mapElements({ xml, file }, ['*'], (part, line) => ({ name: part.name, element: toElement(part), line }));
+}
+
+function toElement(xml: XmlElement): Element {
+  const named = [...groupBy(select(xml, '*'), ({ name }) => name)].map(([name, all]) => [name, all.map(toElement)]);
+  const attributes = Object.entries(xml.attributes).map(([name, value]) => [name.replace(/^.*:/, ''), value]);
+  const text = xml.children
+    .filter((child) => typeof child === 'string')
+    .join('')
+    .trim();
+  return Object.fromEntries([...attributes, ...named, ...(text === '' ? [] : [['#text', text]])]);
 }
 
 /** The element as an item of Zotero's JSON. What it is part of gives journal, volume and series. */
@@ -156,8 +135,7 @@ function peopleOf(element: Element, role: string): object[] {
 
 function children(element: Element, name: string): readonly Element[] {
   const found = element[name];
-  // An element that holds nothing but text is that text.
-  return Array.isArray(found) ? found.map((each) => (typeof each === 'string' ? { '#text': each } : each)) : [];
+  return Array.isArray(found) ? found : [];
 }
 
 function textOf(element: Element, name: string): string | undefined {
