@@ -13,6 +13,7 @@ import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
 import { furtherBibtex, latexText } from '../csl/further-fields.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
+import { withoutCapitals } from '../entry/people.ts';
 import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
 import { type BibtexEntry, splitBibtex } from './bibtex-entries.ts';
 import { BibtexKeys, inheritFields } from './bibtex-inheritance.ts';
@@ -69,7 +70,7 @@ export function readBibtexList(text: string, options: { readonly name: string })
     for (const field of latexFields)
       checkLength('field', entry.fields.get(field), `${options.name}, line ${entry.line}`);
     const { rest, cited } = splitCited(entry);
-    const read = readEntry(rest, keys, groups);
+    const read = readEntry(withUsualNames(rest), keys, groups);
     entries.push(cited === undefined ? read.entry : { ...read.entry, references: readCited(cited) });
     for (const problem of read.problems)
       warnings.push(`${options.name}, line ${entry.line}: ${label(entry)}: ${problem}`);
@@ -90,6 +91,16 @@ function splitCited(entry: BibtexEntry): { readonly rest: BibtexEntry; readonly 
   if (!/, \d{4}, |\(\d{4}\)/.test(written)) return { rest: entry };
   const fields = new Map([...entry.fields].filter(([field]) => field !== name));
   return { rest: { ...entry, fields }, cited: verbatim(written).replace(/(?<!\.)\n\s*/g, ' ') };
+}
+
+/** Web of Science has the surnames of older records in capitals. */
+function withUsualNames(entry: BibtexEntry): BibtexEntry {
+  const author = entry.fields.get('author');
+  if (author === undefined || !/^(?:WOS|ISI):/.test(entry.label)) return entry;
+  return {
+    ...entry,
+    fields: new Map(entry.fields).set('author', author.replace(/\b[A-Z'-]{2,40}(?=,)/g, withoutCapitals)),
+  };
 }
 
 function readEntry(

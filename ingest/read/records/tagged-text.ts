@@ -23,7 +23,7 @@ export const webOfScience: TextFormat = {
   hasRecords: true,
   detect: (head) => /^\s*FN (?:Clarivate|Thomson|ISI)/.test(head) || /^PT [A-Z] *\n+(?:AU|BA|CA|TI) /m.test(head),
   read: readerOf({
-    tagLine: /^([A-Z][A-Z\d])(?: (.*))?$/s,
+    tagLine: /^([A-Z][A-Z\d])(?:\s(.*))?$/s,
     firstTag: 'PT',
     lastTag: 'ER',
     listTags: ['AU', 'AF', 'BA', 'BF', 'BE', 'CA', 'CR'],
@@ -55,7 +55,7 @@ export const medline: TextFormat = {
   hasRecords: true,
   detect: (head) => /^PMID- \d+ *\n+(?!PMID)[A-Z ]{4}- /m.test(head),
   read: readerOf({
-    tagLine: /^(?=.{4}-)([A-Z]{2,4}) *- ?(.*)$/s,
+    tagLine: /^(?=.{4}[-–—])([A-Z]{2,4})\s*[-–—](.*)$/s,
     firstTag: 'PMID',
     listTags: [],
     fields(tags) {
@@ -90,7 +90,7 @@ export const endnoteTagged: TextFormat = {
   hasRecords: true,
   detect: (head) => /^\s*%0 \p{L}/u.test(head),
   read: readerOf({
-    tagLine: /^%(\S)(?: (.*))?$/s,
+    tagLine: /^%(\S)(?:\s(.*))?$/s,
     firstTag: '0',
     listTags: ['A', 'E', 'K', 'U'],
     fields: (tags) => pickFields(endnoteTags, (tag) => tags.get(tag)),

@@ -87,7 +87,7 @@ function rowsOf(text: string, name: string): Row[] {
     return null;
   };
   try {
-    csvParser().parse(text, { ...parserOptions(text, knownColumns), on_record: keep });
+    csvParser().parse(text.trimEnd(), { ...parserOptions(text, knownColumns), on_record: keep });
   } catch (error) {
     throw reader.explain(error);
   }

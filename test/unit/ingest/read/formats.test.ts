@@ -24,6 +24,15 @@ it.each(readdirSync(folder))('recognizes and reads %s, also as Windows saves it'
     });
 });
 
+it('reads tags that were copied from a web page, with no-break spaces', async () => {
+  expect((await readFileOf('a.nbib', sample('medline.nbib').replaceAll(' ', '\u00a0'))).entries).toMatchObject([paper]);
+});
+
+it("writes the capitals of Web of Science's surnames in the usual way", async () => {
+  const { entries } = await readFileOf('a.bib', '@article{ WOS:1, Author = {GARCIA-MOLINA, H.}, Title = {Sagas}}');
+  expect(entries[0].authors).toEqual(['H. Garcia-Molina']);
+});
+
 it('says when an export is cut off', async () => {
   expect((await readFileOf('a', sample('wos.txt').slice(0, -20))).warnings.join()).toContain('may be cut off');
   await expect(readFileOf('a', sample('endnote-xml.xml').slice(0, -80))).rejects.toThrow('cut off');
