@@ -76,6 +76,7 @@ it('compiles all of what builds on Paxos', long, async () => {
   const { answer } = JSON.parse(await run('ask', 'what builds on Paxos', '--json'));
   expect(printed).toHaveLength(answer.truncated.total);
   expect(printed.filter((entry) => /\d--\d/.test(entry)).length).toBeGreaterThan(168);
+  expect(await run('export', '--list', 'distributed-systems')).toContain('@book{lynch1996distributed,');
   const systems = JSON.parse(await run('export', '--ids', 'Spanner', 'Bigtable', '--format', 'csl-json'));
   expect(systems.map(({ page, DOI }) => [page, DOI])).toEqual([
     ['205-218', undefined],

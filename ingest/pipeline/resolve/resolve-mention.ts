@@ -2,6 +2,7 @@
  * Which work a mention means: identifiers first, then links that are known to lead to a paper, then the title, the whole
  * citation, other ways to read it, and a short name. What fits several works is ambiguous until a person decides.
  */
+
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { EntryKind, LookUpTry, MatchCandidate } from '../../../graph/model/reading-list.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
@@ -11,6 +12,7 @@ import { chooseByCitation, chooseByTitle, type TitleChoice, type WorkVerdict } f
 import { isAboutTitle } from '../../works/cited-work.ts';
 import { type Comparable, similarityFloor, toComparable } from '../../works/compare.ts';
 import { type PrintedCitation, toPrintedCitation } from '../../works/printed-citation.ts';
+import { compareAuthors } from '../../works/surnames.ts';
 import { titleSimilarity } from '../../works/title-similarity.ts';
 import type { Candidate, CandidateProvider } from './candidates.ts';
 import { type TriedReading, titledReadings } from './readings.ts';
@@ -131,8 +133,15 @@ function toOutcome(choice: TitleChoice<Candidate> | null): Outcome | null {
 const wholeTitles: ReadonlySet<string> = new Set(['t', 't2', 'a', 'k', 's']);
 
 /** How much of a title must agree before a line of this kind is taken to be that paper. */
-function isEnough({ rule }: WorkVerdict, { words }: Comparable, kind: EntryKind, candidate: Candidate): boolean {
+function isEnough(
+  { rule }: WorkVerdict,
+  { words, authors }: Comparable,
+  kind: EntryKind,
+  candidate: Candidate,
+): boolean {
   if (!candidate.isPaperLike) return false;
+  const isByAuthor = rule === 't1' && compareAuthors(authors, candidate.comparable.authors).share >= 0.5;
+  if (isByAuthor && (paperKinds.has(kind) || kind === 'book')) return true;
   if (paperKinds.has(kind)) return rule !== 't1' || candidate.isFull;
   // A talk or a tool that bears a paper's title is about it; the line's own kind decides what it is.
   return !aboutPapers.has(kind) && wholeTitles.has(rule) && words >= 4;

@@ -26,7 +26,11 @@ const leadingDate = /^(?:\[n\. ?d\.?\]|\((?:19|20)\d\d[^)]{0,12}\)|(?:19|20)\d\d
 const restOfNames =
   /^(?:AND(?: |(?=\p{Lu}+(?:,|$)))\p{Lu}|and \p{Lu}|et al|\p{Lu}\.(?:,| \P{Ll})|[^\d,.:]{2,25}, ?\p{Lu}(?:[.,]|$)|\p{L}+ and \p{Lu}\. \p{Lu}|.*\p{Lu}{3}, \p{Lu}\.?, |(?:Jr|III?)\b[.,]|(?:eds?|editors?)\b[.,)])/u;
 
+/** Longer text is no reference, and the patterns would take long on it. */
+const maxLength = 3000;
+
 export function repairReference(reference: SourceReference): SourceReference {
+  if (reference.raw.length + (reference.title?.length ?? 0) > maxLength) return reference;
   const repaired = withTitle(reference);
   return isHomePage(repaired) ? { ...repaired, authors: [] } : repaired;
 }
