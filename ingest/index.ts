@@ -35,7 +35,7 @@ export type { Tie } from './pipeline/explain/join-forms.ts';
 export type { NearMiss } from './pipeline/explain/near-misses.ts';
 export { type MeaningLine, type Member, type WhyMerged, whyMerged } from './pipeline/explain/why-merged.ts';
 export { followIfThere } from './pipeline/follow-library.ts';
-export { hasDemo, removeDemo, wantsDemo } from './pipeline/grow/demo.ts';
+export { hasDemo, isDemoList, removeDemo, wantsDemo } from './pipeline/grow/demo.ts';
 export { type ExpandedPaper, type ExpandReport, expand } from './pipeline/grow/expand.ts';
 export type { GrowthRequest } from './pipeline/grow/growth.ts';
 export { type UpdateReport, update } from './pipeline/grow/update.ts';

@@ -102,6 +102,8 @@ export function answerNotes(
   if ('inPassing' in answer) {
     const root = answer.roots.length === 1 ? `${describePaper(answer.roots[0]!.paper)}: ` : '';
     notes.push(`${root}${treeCount(answer)}.`);
+    if (answer.inPassing > 0) notes.push('--passing shows them.');
+    if ([...answer.roots, ...answer.papers].some(({ listed }) => listed)) notes.push('★: on a reading list.');
   }
   const cut = of === undefined ? null : largeTopicNote(of);
   if (cut !== null) notes.push(cut);

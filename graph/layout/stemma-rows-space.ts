@@ -1,7 +1,7 @@
 /**
  * Which places of the rows of a stemma are taken: spans (labels and the lines to them) and trunks, the vertical lines from
- * a paper down to the rows of its children. Spans of a row never meet, and no trunk passes through a label; trunks and
- * level lines cross only if that is allowed.
+ * a paper down to the rows of its children. Spans of a row never meet, and no trunk passes through a label;
+ * no lines cross.
  */
 
 interface Placed {
@@ -12,11 +12,9 @@ interface Placed {
 
 export class RowSpace {
   readonly #gap: number;
-  readonly #mayCross: boolean;
   readonly #rows: Row[] = [];
 
-  constructor(gap: number, mayCross: boolean) {
-    this.#mayCross = mayCross;
+  constructor(gap: number) {
     this.#gap = gap;
   }
 
@@ -25,19 +23,11 @@ export class RowSpace {
    *
    * `trunks` are those of the line with children in other rows. Their rows are taken next, with nothing in between but
    * what lies further right; so a row that has no label below it at the trunks' x now lets them pass later.
-   *
-   * @param shelf lines of one shelf may share a row: the way to each runs above the others; null: shares with none
    */
-  take(
-    below: number,
-    from: number,
-    line: readonly Placed[],
-    trunks: readonly Placed[],
-    shelf: string | null = null,
-  ): number {
-    const span = { start: Math.min(from, line[0]!.x), x: line[0]!.x, end: line.at(-1)!.end, shelf };
+  take(below: number, from: number, line: readonly Placed[], trunks: readonly Placed[]): number {
+    const span = { start: Math.min(from, line[0]!.x), x: line[0]!.x, end: line.at(-1)!.end };
     let row = Math.max(below, ...trunks.map(({ x }) => this.#lowestLabelAt(x))) + 1;
-    if (!this.#mayCross) row = Math.max(row, this.#rows.findLastIndex((other) => other.overlaps(span)) + 1);
+    row = Math.max(row, this.#rows.findLastIndex((other) => other.overlaps(span)) + 1);
     while (!this.#row(row).isFree(span, line, this.#gap)) row++;
     this.#row(row).take(span, line);
     if (below >= 0) for (let passed = below + 1; passed < row; passed++) this.#row(passed).trunks.add(from);
@@ -61,7 +51,6 @@ interface Span {
   readonly start: number;
   readonly x: number;
   readonly end: number;
-  readonly shelf: string | null;
 }
 
 class Row {
@@ -72,9 +61,7 @@ class Row {
 
   isFree(wanted: Span, line: readonly Placed[], gap: number): boolean {
     for (const span of this.#spans) {
-      const isShared = span.shelf !== null && span.shelf === wanted.shelf;
-      const [a, b] = isShared ? [span.x, wanted.x] : [span.start, wanted.start];
-      if (a < wanted.end + gap && b < span.end + gap) return false;
+      if (span.start < wanted.end + gap && wanted.start < span.end + gap) return false;
     }
     for (const trunk of this.trunks) {
       if (line.some((paper) => paper.x <= trunk && trunk <= paper.end)) return false;

@@ -58,6 +58,8 @@ interface Branch {
   readonly end: number;
   readonly children: Branch[];
   size: number;
+  /** Of all its papers. */
+  weight: number;
 }
 
 /**
@@ -82,53 +84,42 @@ export function stemmaRows(
  * The row of each paper where its x is decided already; x grows away from the roots, whose parents are null. The first
  * paper's row is 0.
  *
- * @param groupOf the largest groups come first among the children of one paper, in each those that have children
- *   themselves, then the oldest. Without it the newest come first.
- * @param packing `loose`: no lines cross. `dense`: lines may cross to save rows. `shared`: children of one paper also share rows,
- *   and the line to them runs above.
+ * Siblings never share a row: they would look like a chain.
+ * @param weights of papers; the heaviest branches come first. Without weights the newest do.
  */
 export function rowsOnAxis(
   papers: readonly StemmaPaper[],
   xOf: ReadonlyMap<string, number>,
   labelWidths: ReadonlyMap<string, number>,
   gap: number,
-  groupOf?: (id: string) => number | null,
-  packing: 'loose' | 'dense' | 'shared' = 'loose',
+  weights?: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, number> {
-  const rows = new RowSpace(gap, packing !== 'loose');
+  const rows = new RowSpace(gap);
   const rowOf = new Map<string, number>();
-  const waiting: { branch: Branch; from: number; below: number; shelf: string | null }[] = [];
-  for (const branch of branches(papers, xOf, labelWidths).reverse()) {
-    waiting.push({ branch, from: branch.x, below: -1, shelf: null });
+  const waiting: { branch: Branch; from: number; below: number }[] = [];
+  for (const branch of branches(papers, xOf, labelWidths, weights).reverse()) {
+    waiting.push({ branch, from: branch.x, below: -1 });
   }
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
     const line = lineOf(next.branch, gap);
     const trunks = line.filter(({ children }, i) => children.some((child) => child !== line[i + 1]));
-    const row = rows.take(next.below, next.from, line, trunks, next.shelf);
+    const row = rows.take(next.below, next.from, line, trunks);
     for (const { id } of line) rowOf.set(id, row);
     // What is pushed last is placed first: the children of the rightmost paper of the row.
     line.forEach((branch, i) => {
       const children = branch.children.filter((child) => child !== line[i + 1]);
-      for (const child of groupOf === undefined ? children : leastImportantFirst(children, groupOf)) {
-        waiting.push({ branch: child, from: branch.x, below: row, shelf: packing === 'shared' ? branch.id : null });
+      for (const child of weights === undefined ? children : lightestFirst(children)) {
+        waiting.push({ branch: child, from: branch.x, below: row });
       }
     });
   }
   return rowOf;
 }
 
-function leastImportantFirst(children: readonly Branch[], groupOf: (id: string) => number | null): Branch[] {
-  const sizes = new Map<number | null, number>();
-  for (const { id, size } of children) sizes.set(groupOf(id), (sizes.get(groupOf(id)) ?? 0) + size);
-  const rank = (id: string) => groupOf(id) ?? Number.POSITIVE_INFINITY;
-  return [...children].sort(
-    (a, b) =>
-      sizes.get(groupOf(a.id))! - sizes.get(groupOf(b.id))! ||
-      (rank(a.id) === rank(b.id) ? 0 : rank(b.id) - rank(a.id)) ||
-      Number(a.size > 1) - Number(b.size > 1) ||
-      b.x - a.x ||
-      (a.id < b.id ? 1 : -1),
-  );
+/** Discounts large branches, which would push a well-known paper with few heirs far down. */
+function lightestFirst(children: readonly Branch[]): Branch[] {
+  const rank = ({ weight, size }: Branch): number => weight / size ** 0.75;
+  return [...children].sort((a, b) => rank(a) - rank(b) || b.x - a.x || (a.id < b.id ? 1 : -1));
 }
 
 function checkTree(papers: readonly StemmaPaper[]): void {
@@ -149,14 +140,14 @@ function checkTree(papers: readonly StemmaPaper[]): void {
   }
 }
 
-/** The branch and its continuation to the right: the largest child that leaves room for the label, and so on. */
+/** The branch and its continuation to the right: the heaviest child that leaves room for the label, and so on. */
 function lineOf(first: Branch, gap: number): Branch[] {
   const line = [first];
   for (let at: Branch | undefined = first; at !== undefined; ) {
     const from: number = at.end + gap;
     let next: Branch | undefined;
     for (const child of at.children) {
-      if (child.x >= from && (next === undefined || child.size > next.size)) next = child;
+      if (child.x >= from && (next === undefined || child.weight > next.weight)) next = child;
     }
     if (next !== undefined) line.push(next);
     at = next;
@@ -189,11 +180,12 @@ function branches(
   papers: readonly StemmaPaper[],
   xOf: ReadonlyMap<string, number>,
   labelWidths: ReadonlyMap<string, number>,
+  weights: ReadonlyMap<string, number> | undefined,
 ): Branch[] {
   const byId = new Map<string, Branch>();
   for (const { id } of papers) {
     const x = xOf.get(id)!;
-    byId.set(id, { id, x, end: x + (labelWidths.get(id) ?? 0), children: [], size: 1 });
+    byId.set(id, { id, x, end: x + (labelWidths.get(id) ?? 0), children: [], size: 1, weight: weights?.get(id) ?? 1 });
   }
   const roots: Branch[] = [];
   for (const { id, parent } of [...papers].sort((a, b) => (a.id < b.id ? -1 : 1))) {
@@ -205,7 +197,10 @@ function branches(
   const fromRoots = [...roots];
   for (const branch of fromRoots) fromRoots.push(...branch.children);
   for (const branch of fromRoots.reverse()) {
-    for (const child of branch.children) branch.size += child.size;
+    for (const child of branch.children) {
+      branch.size += child.size;
+      branch.weight += child.weight;
+    }
     branch.children.sort((a, b) => a.x - b.x || a.size - b.size || (a.id < b.id ? -1 : 1));
   }
   return roots;

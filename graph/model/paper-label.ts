@@ -11,6 +11,9 @@ type Labeled = Pick<StoredPaper, 'id' | 'title' | 'year' | 'authors'> & {
 };
 
 const longest = 26;
+/** Journals put these before a title; they name no paper. */
+const articleKind =
+  /\b(?:review|article|editorial|commentary|report|correction|erratum|retracted|announcement|perspective)$/i;
 
 /** One label for each paper, no two the same as far as titles and years can tell. */
 export function labelsOf(papers: readonly Labeled[]): ReadonlyMap<string, string> {
@@ -40,6 +43,7 @@ export function plainNamesOf(paper: StoredPaper): [label: string, byline: string
 /** "BERT" of "BERT: Pre-training of …"; null when the title begins with no short name. */
 export function nameInTitle(title: string): string | null {
   const beforeColon = title.split(/:\s/, 1)[0]!.trim();
+  if (articleKind.test(beforeColon)) return null;
   return beforeColon !== title.trim() && beforeColon.length >= 2 && beforeColon.length <= longest ? beforeColon : null;
 }
 

@@ -62,5 +62,5 @@ export function treeCount({ query, papers, truncated, inPassing }: TreeCounts): 
 
 /** Says what a plan's row is that is no paper of the graph. */
 export function materialInWords(kind: string): string {
-  return `${kind === 'video' || kind === 'talk' ? 'A talk' : 'An article'} from the list; its length is an estimate.`;
+  return `${kind === 'video' || kind === 'talk' ? 'A talk' : 'An article'} from the list.`;
 }

@@ -1,7 +1,7 @@
 /** Jobs that change the graph without a list: expanding a paper, checking for new citing papers, the demo. */
 import { z } from 'zod';
 import { expandDirections, expandOptions } from '../../graph/answers/growth.ts';
-import { hasDemo } from '../../ingest/index.ts';
+import { hasDemo, isDemoList } from '../../ingest/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { runningJob } from '../schemas/jobs.ts';
 import { noQuery, paperParams } from '../schemas/parameters.ts';
@@ -35,9 +35,19 @@ export const growRoutes: readonly AnyRoute[] = [
     example: '/api/demo',
     query: noQuery,
     response: z
-      .strictObject({ present: z.boolean().nullable().describe('Null on a server without the library') })
+      .strictObject({
+        present: z.boolean().nullable().describe('Null on a server without the library'),
+        lists: z.array(z.string()).describe('Ids of its reading lists'),
+      })
       .meta({ id: 'Demo' }),
-    handle: async (_, { library }) => ({ present: library === null ? null : hasDemo(library) }),
+    handle: async (_, { library }) => ({
+      present: library === null ? null : hasDemo(library),
+      lists:
+        library?.lists
+          .all()
+          .filter(isDemoList)
+          .map(({ id }) => id) ?? [],
+    }),
   }),
   demoRoute('add', 'Add the demo'),
   demoRoute('remove', 'Remove the demo'),

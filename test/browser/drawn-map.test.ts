@@ -39,7 +39,6 @@ async function drawn(page: Page): Promise<Drawn> {
               cited: string;
               kind: string;
               parent: string | null;
-              rail: number | null;
             }[];
           };
         };
@@ -66,12 +65,12 @@ async function drawn(page: Page): Promise<Drawn> {
       nodes: nodes.map(({ id, radius }) => box(id, map.placeOf(id)!, map.placeOf(id)!, radius)),
       segments: lines
         .filter(({ kind, parent }) => kind === 'branch' && parent !== null)
-        .flatMap(({ citing, cited, parent, rail }) => {
+        .flatMap(({ citing, cited, parent }) => {
           const child = parent === citing ? cited : citing;
           const from = map.placeOf(parent!)!;
           const to = map.placeOf(child)!;
           // Drawn at its own size, the picture begins at the upper left corner of the stage.
-          const level = rail ?? to.y;
+          const level = to.y;
           const way = [from, { x: from.x, y: level }, { x: to.x, y: level }, to];
           return way.slice(1).map((end, at) => ({ parent: parent!, child, box: box(child, way[at]!, end) }));
         }),

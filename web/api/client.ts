@@ -62,6 +62,7 @@ export interface StemmaQuestion {
   readonly to: number | null;
   readonly limit: number;
   readonly open: readonly string[];
+  readonly passing: boolean;
 }
 
 export interface PlanRequest {
@@ -71,12 +72,16 @@ export interface PlanRequest {
   readonly more: number;
   /** Ids of papers to leave out. */
   readonly known: readonly string[];
+  /** Ids of papers that it must contain. */
+  readonly include: readonly string[];
 }
 
 export interface Api extends PapersReadApi {
   stats(signal?: AbortSignal): Promise<Stats>;
   lists(signal?: AbortSignal): Promise<readonly ListSummary[]>;
   list(id: string, signal?: AbortSignal): Promise<ListWithEntries>;
+  /** Ids of the demo's lists. */
+  demoLists(signal?: AbortSignal): Promise<readonly string[]>;
   /** What two reading lists share, and what both lack. */
   compareLists(of: string, and: string, signal?: AbortSignal): Promise<ComparedLists>;
   clusters(signal?: AbortSignal): Promise<readonly Cluster[]>;
@@ -135,6 +140,7 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
     stats: (signal) => get('/api/stats', [], signal),
     lists: async (signal) => (await get<Page<ListSummary>>('/api/lists', [], signal)).items,
     list: (id, signal) => get(`/api/lists/${encodeURIComponent(id)}`, [], signal),
+    demoLists: async (signal) => (await get<{ lists: string[] }>('/api/demo', [], signal)).lists,
     compareLists: (of, and, signal) =>
       get(
         '/api/compare-lists',
@@ -205,7 +211,7 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
   };
 }
 
-function stemmaParameters({ ids, direction, depth, from, to, limit, open }: StemmaQuestion): Parameters {
+function stemmaParameters({ ids, direction, depth, from, to, limit, open, passing }: StemmaQuestion): Parameters {
   return [
     ...ids.map((id) => ['id', id] as const),
     ['direction', direction],
@@ -213,16 +219,18 @@ function stemmaParameters({ ids, direction, depth, from, to, limit, open }: Stem
     ['from', from],
     ['to', to],
     ['limit', limit],
+    ['passing', passing ? 'true' : null],
     ...open.map((id) => ['open', id] as const),
   ];
 }
 
-function planParameters({ of, weeks, hours, more, known }: PlanRequest): Parameters {
+function planParameters({ of, weeks, hours, more, known, include }: PlanRequest): Parameters {
   return [
     ['of', of],
     ['weeks', weeks],
     ['hours', hours],
     ['more', more === 0 ? null : more],
+    ...include.map((id) => ['include', id] as const),
     ...known.map((id) => ['known', id] as const),
   ];
 }

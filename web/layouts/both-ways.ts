@@ -16,8 +16,8 @@ export interface BothWaysPaper {
   readonly side: 'root' | 'newer' | 'older';
   /** Null for roots, and where no paper between it and a root is shown. */
   readonly parent: string | null;
-  /** Children of one paper share rows with those of their group. */
-  readonly group: number | null;
+  /** The heaviest branches come first; 1 by default. */
+  readonly weight?: number;
 }
 
 export interface BothWaysRows {
@@ -65,22 +65,14 @@ export function bothWaysWidth(papers: readonly DatedPaper[], widths: Widths, spa
   return right - left;
 }
 
-/**
- * @param papers as `placeable` gives them
- * @param isShared whether children of one paper may stand in one row: takes less height, and more time to read
- */
-export function bothWaysRows(
-  papers: readonly DatedPaper[],
-  widths: Widths,
-  spacing: StemmaSpacing,
-  isShared: boolean,
-): BothWaysRows {
+/** @param papers as `placeable` gives them */
+export function bothWaysRows(papers: readonly DatedPaper[], widths: Widths, spacing: StemmaSpacing): BothWaysRows {
   const { xOf, years } = sharedAxis(papers, spacing);
   const { left, right } = extentOf(papers, xOf, widths);
   const placed: { id: string; x: number; row: number }[] = [];
   let rowCount = 0;
   for (const band of bandsOf(papers)) {
-    const sides = [false, true].map((isLeftward) => rowsOf(band, isLeftward, xOf, widths, spacing.gap, isShared));
+    const sides = [false, true].map((isLeftward) => rowsOf(band, isLeftward, xOf, widths, spacing.gap));
     let height = 0;
     for (const [id, row] of new Map(sides.flatMap((rows) => [...rows]))) {
       placed.push({ id, x: xOf.get(id)! - left, row: rowCount + row });
@@ -126,13 +118,11 @@ function rowsOf(
   xOf: ReadonlyMap<string, number>,
   widths: Widths,
   gap: number,
-  isShared: boolean,
 ): ReadonlyMap<string, number> {
   const [root, ...others] = band;
   const here = [root!, ...others.filter((paper) => paper.isLeftward === isLeftward)];
   const away = new Map(here.map(({ id }) => [id, isLeftward ? -xOf.get(id)! : xOf.get(id)!]));
   // The root's label lies on its own side.
   const room = root!.isLeftward === isLeftward ? widths : new Map(widths).set(root!.id, 0);
-  const groupOf = new Map(here.map(({ id, group }) => [id, group]));
-  return rowsOnAxis(here, away, room, gap, (id) => groupOf.get(id) ?? null, isShared ? 'shared' : 'dense');
+  return rowsOnAxis(here, away, room, gap, new Map(here.map(({ id, weight = 1 }) => [id, weight])));
 }

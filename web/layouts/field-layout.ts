@@ -13,6 +13,8 @@ export interface FieldPaper {
   readonly cluster: number | null;
   /** Citations in the graph. */
   readonly citations: number;
+  /** Listed papers get room for their names first. */
+  readonly isListed?: boolean;
   /** In pixels. */
   readonly labelWidth: number;
 }
@@ -117,7 +119,12 @@ function lanesOf(papers: readonly FieldPaper[]): FieldLane[] {
   }
   const lanes = [...byCluster].map(([cluster, own]) => ({
     cluster,
-    papers: own.sort((a, b) => b.citations - a.citations || (a.id < b.id ? -1 : 1)),
+    papers: own.sort(
+      (a, b) =>
+        Number(b.isListed === true) - Number(a.isListed === true) ||
+        b.citations - a.citations ||
+        (a.id < b.id ? -1 : 1),
+    ),
   }));
   const rank = ({ cluster }: FieldLane) => cluster ?? Number.POSITIVE_INFINITY;
   return lanes.sort((a, b) => (rank(a) < rank(b) ? -1 : 1));
@@ -188,7 +195,7 @@ function heightOf(rows: readonly number[], rowHeight: number): number {
 
 /** In pixels: the area says how often a paper is cited, and marks of neighbouring cells do not touch. */
 function radii(lanes: readonly FieldLane[], cell: number): (citations: number) => number {
-  const most = Math.max(leastOfLargest, ...lanes.map(({ papers }) => papers[0]?.citations ?? 0));
+  const most = Math.max(leastOfLargest, ...lanes.flatMap(({ papers }) => papers.map(({ citations }) => citations)));
   const [least, greatest] = [Math.min(2.5, cell * 0.21), cell / 2 - Math.min(0.5, cell / 10)];
   return (citations) => least + (greatest - least) * Math.sqrt(citations / most);
 }

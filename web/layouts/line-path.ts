@@ -1,8 +1,8 @@
 /**
  * The way of a line between two papers, the same on the map, in saved pictures and under the pointer.
  *
- * A branch of a tree goes down from the parent, then level to the child; where several children share a row, it runs above
- * them and down to each. In the field a link runs level behind the names of the older paper's row and bends where it
+ * A branch of a tree goes down from the parent, then level to the child.
+ * In the field a link runs level behind the names of the older paper's row and bends where it
  * arrives: many lines from one paper share most of their way and look like one.
  */
 import { type Point, roundedPath } from './rounded-path.ts';
@@ -28,14 +28,13 @@ export function parentOf({ cited, parent }: PlacedLine): string {
 export function linePath(line: PlacedLine, places: ReadonlyMap<string, PlacedNode>): string | null {
   const ends = endsOf(line, places);
   if (ends === null) return null;
-  return line.kind === 'branch' ? roundedPath(branchPoints(line, ...ends), cornerRadius) : linkPath(...ends);
+  return line.kind === 'branch' ? roundedPath(branchPoints(...ends), cornerRadius) : linkPath(...ends);
 }
 
 /** The corners of a branch. */
-export function branchPoints({ rail }: PlacedLine, from: Point, to: Point): readonly Point[] {
+export function branchPoints(from: Point, to: Point): readonly Point[] {
   if (from.y === to.y) return [from, to];
-  if (rail === null) return [from, { x: from.x, y: to.y }, to];
-  return [from, { x: from.x, y: rail }, { x: to.x, y: rail }, to];
+  return [from, { x: from.x, y: to.y }, to];
 }
 
 export function endsOf(line: PlacedLine, places: ReadonlyMap<string, PlacedNode>): [PlacedNode, PlacedNode] | null {

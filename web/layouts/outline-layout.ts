@@ -35,7 +35,7 @@ export function outlineLayout(papers: readonly StemmaInput[], options: OutlineOp
     lines: papers.flatMap(({ id, parent, side }): PlacedLine[] => {
       if (parent === null || !placed.has(parent)) return [];
       const [citing, cited] = side === 'newer' ? [id, parent] : [parent, id];
-      return [{ citing, cited, kind: 'branch', parent, rail: null }];
+      return [{ citing, cited, kind: 'branch', parent }];
     }),
     years: [],
     lanes: [],

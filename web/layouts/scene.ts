@@ -16,8 +16,6 @@ export interface PlacedLine {
   readonly kind: 'branch' | 'link';
   /** For a branch: the paper from which the other hangs. */
   readonly parent: string | null;
-  /** For a branch: the height at which it runs above the papers of its row; null: level with them. */
-  readonly rail: number | null;
 }
 
 export interface YearMark {

@@ -11,10 +11,10 @@ export interface StemmaInput {
   readonly year: number | null;
   readonly side: 'root' | 'newer' | 'older';
   readonly parent: string | null;
-  /** Of its subject: children of one subject share rows. */
-  readonly group: number | null;
   /** Citations in the graph. */
   readonly citations: number;
+  /** See `BothWaysPaper`. */
+  readonly weight?: number;
   /** In pixels, with what stands behind the label. */
   readonly labelWidth: number;
 }
@@ -29,13 +29,8 @@ export interface StemmaOptions extends StageSize {
 const step = 16;
 const gap = 10;
 const marginBottom = 8;
-/** The least height of rows that are read without effort, in pixels. */
-const easyRow = 19;
 /** From the middle of a mark to its label: see `labelBoxOf`. */
 export const labelOffset = 4;
-
-/** How far above the middle of its row a line runs that several papers share. */
-const railHeight = 10;
 
 export function stemmaLayout(papers: readonly StemmaInput[], options: StemmaOptions): Scene {
   const rows = rowsFor(papers, options);
@@ -54,7 +49,7 @@ export function stemmaLayout(papers: readonly StemmaInput[], options: StemmaOpti
   const placed = new Map(nodes.map((node) => [node.id, node]));
   return {
     nodes,
-    lines: linesOf(papers, placed, Math.min(railHeight, rowHeight / 2)),
+    lines: linesOf(papers, placed),
     years: rows.years.map(({ year, x }) => ({ year, x: options.marginSide + x })),
     lanes: [],
     undated: papers.filter(({ id }) => !placed.has(id)).map(({ id }) => id),
@@ -69,14 +64,11 @@ export function stemmaRadius({ citations, side }: Pick<StemmaInput, 'citations' 
   return side === 'root' ? Math.max(7, radius) : radius;
 }
 
-/** Each branch has a row of its own if all of them fit; else those of one paper share rows. */
 function rowsFor(papers: readonly StemmaInput[], options: StemmaOptions): BothWaysRows {
   const trees = placeable(papers);
   const widths = widthsOf(papers);
   const spacing = fitted((each) => bothWaysWidth(trees, widths, each), options.width - 2 * options.marginSide);
-  const apart = bothWaysRows(trees, widths, spacing, false);
-  const isFitting = apart.rowCount * easyRow <= roomFor(options);
-  return isFitting ? apart : bothWaysRows(trees, widths, spacing, true);
+  return bothWaysRows(trees, widths, spacing);
 }
 
 /** From the middle of the mark to the end of the label. */
@@ -107,21 +99,10 @@ function roomFor({ height, marginTop }: StemmaOptions): number {
   return height - marginTop - marginBottom;
 }
 
-/** Where several children of one paper share a row, their line runs above it and down to each. */
-function linesOf(
-  papers: readonly StemmaInput[],
-  placed: ReadonlyMap<string, PlacedNode>,
-  railHeight: number,
-): PlacedLine[] {
-  const rowOf = ({ id, parent, side }: StemmaInput) => `${placed.get(id)?.y} ${side} ${parent}`;
-  const sharing = new Map<string, number>();
-  for (const paper of papers) sharing.set(rowOf(paper), (sharing.get(rowOf(paper)) ?? 0) + 1);
-  return papers.flatMap((paper): PlacedLine[] => {
-    const { id, parent, side } = paper;
-    const y = placed.get(id)?.y;
-    if (parent === null || y === undefined || !placed.has(parent)) return [];
+function linesOf(papers: readonly StemmaInput[], placed: ReadonlyMap<string, PlacedNode>): PlacedLine[] {
+  return papers.flatMap(({ id, parent, side }): PlacedLine[] => {
+    if (parent === null || !placed.has(id) || !placed.has(parent)) return [];
     const [citing, cited] = side === 'newer' ? [id, parent] : [parent, id];
-    const rail = sharing.get(rowOf(paper))! > 1 && placed.get(parent)!.y !== y ? y - railHeight : null;
-    return [{ citing, cited, kind: 'branch', parent, rail }];
+    return [{ citing, cited, kind: 'branch', parent }];
   });
 }

@@ -42,7 +42,7 @@ export function branchAt(
   let best: { readonly id: string; readonly left: number } | null = null;
   for (const line of lines) {
     const ends = line.kind === 'branch' ? endsOf(line, places) : null;
-    const left = ends === null ? null : wayLeft(at, branchPoints(line, ...ends), branchReach / zoom);
+    const left = ends === null ? null : wayLeft(at, branchPoints(...ends), branchReach / zoom);
     if (left !== null && (best === null || left < best.left)) best = { id: childOf(line), left };
   }
   return best?.id ?? null;

@@ -30,7 +30,7 @@ export function Legend({ answer, model, view, below }: Props) {
 
 function Meaning({ answer, model }: Pick<Props, 'answer' | 'model'>) {
   const { state, papersRead } = useExplorer();
-  const open = state.value.paper === null ? undefined : model.looks.get(state.value.paper)?.label;
+  const open = state.value.paper === null ? undefined : model.looks.get(state.value.paper)?.label.replace(' ★', '');
   if (open !== undefined && answer.kind === 'field') {
     return (
       <>
@@ -64,6 +64,7 @@ function Meaning({ answer, model }: Pick<Props, 'answer' | 'model'>) {
           </>
         )}
       </span>
+      {answer.papers.some(({ listed }) => listed) && <span>★ On a reading list</span>}
       {model.scene.nodes.some(({ id }) => papersRead.value.has(id)) && <span>✓ You read it</span>}
       {looks.some(({ isStub }) => isStub) && (
         <span>

@@ -31,7 +31,8 @@ const areaOfPaper = 3200;
 const leastOfSystem = 12;
 /** The number of citations at which a tree's marks stop growing. */
 const largestMark = 140;
-const longestLabel = 30;
+const longestLabel = 36;
+const listedWeight = 3;
 const outlineRow = 34;
 
 export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): MapModel {
@@ -46,12 +47,13 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
     answer.papers.map((each): [string, NodeLook] => [
       each.paper.id,
       {
-        label: `${each.paper.retracted === true ? '✕ ' : ''}${shorten(labels.get(each.paper.id)!, longestLabel)}`,
+        label: `${each.paper.retracted === true ? '✕ ' : ''}${shorten(labels.get(each.paper.id)!, longestLabel)}${each.listed === true ? ' ★' : ''}`,
         suffix: each.hidden > 0 ? `${each.hidden} more` : '',
         note: kind === 'outline' ? yearNote(each.paper, labels.get(each.paper.id)!) : '',
         slot: slotOf(each.paper) ?? (each.isSystem === true ? rootSlot : null),
         isRoot: each.side === 'root',
         isSystem: each.isSystem === true,
+        isListed: each.listed === true,
         isStub: each.paper.status === 'stub',
         importance: weightOf(each.paper),
       },
@@ -107,6 +109,7 @@ function fieldScene(
       id: paper.id,
       year: paper.year,
       cluster: laneOf.get(paper.id)!,
+      isListed: looks.get(paper.id)!.isListed,
       citations: looks.get(paper.id)!.importance,
       labelWidth: measure(looks.get(paper.id)!.label) + 2,
     };
@@ -116,7 +119,7 @@ function fieldScene(
   const lines = links.filter(({ citing, cited }) => placed.has(citing) && placed.has(cited));
   return {
     ...scene,
-    lines: lines.map(({ citing, cited }) => ({ citing, cited, kind: 'link', parent: null, rail: null })),
+    lines: lines.map(({ citing, cited }) => ({ citing, cited, kind: 'link', parent: null })),
   };
 }
 
@@ -135,7 +138,7 @@ function treeScene(
 ): Scene {
   const measure = measureIn(fontOf(treeFontSize, true));
   const rootYear = answer.papers.find(({ side }) => side === 'root')?.paper.year ?? null;
-  const inputs = answer.papers.map(({ paper, side, parent, isSystem }): StemmaInput => {
+  const inputs = answer.papers.map(({ paper, side, parent, isSystem, listed }): StemmaInput => {
     const { label, suffix, importance } = looks.get(paper.id)!;
     return {
       id: paper.id,
@@ -143,7 +146,7 @@ function treeScene(
       year: isSystem === true && isBefore(paper.year, rootYear) ? rootYear : paper.year,
       side: side === 'newer' || side === 'older' ? side : 'root',
       parent,
-      group: looks.get(paper.id)!.slot,
+      weight: branchWeight(paper) * (listed === true ? listedWeight : 1),
       citations: isSystem === true ? Math.max(importance, leastOfSystem) : importance,
       labelWidth: measure(suffix === '' ? label : `${label} ${suffix}`) + 2,
     };
@@ -158,6 +161,11 @@ function treeScene(
     leastRow: 18,
     greatestRow: 27,
   });
+}
+
+/** Citations in the graph count most: worldwide, a laboratory manual outweighs every paper of the field. */
+function branchWeight({ counts: { citations, worldwide = citations } }: Paper): number {
+  return (1 + citations) * Math.log2(2 + worldwide);
 }
 
 function isBefore(year: number | null, other: number | null): boolean {

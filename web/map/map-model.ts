@@ -17,6 +17,7 @@ export interface NodeLook {
   readonly isStub: boolean;
   /** Who gets a label first where there is not room for all. */
   readonly importance: number;
+  readonly isListed: boolean;
 }
 
 export interface MapModel {

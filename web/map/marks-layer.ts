@@ -39,7 +39,7 @@ export function linkedWith(model: MapModel, places: ReadonlyMap<string, PlacedNo
   });
   return {
     near,
-    lines: chosen.map(({ citing, cited }) => ({ citing, cited, kind: 'link', parent: null, rail: null })),
+    lines: chosen.map(({ citing, cited }) => ({ citing, cited, kind: 'link', parent: null })),
   };
 }
 

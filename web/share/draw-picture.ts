@@ -256,7 +256,7 @@ export function drawRelations(
 ): Markup[] {
   const places = new Map(scene.nodes.map((node) => [node.id, node]));
   return citations.flatMap(({ citing, cited }) => {
-    const d = linePath({ citing, cited, kind: 'link', parent: null, rail: null }, places);
+    const d = linePath({ citing, cited, kind: 'link', parent: null }, places);
     if (d === null) return [];
     const look = citing === id ? { stroke: colors.older } : { stroke: colors.newer, 'stroke-dasharray': '4 3' };
     return [element('path', { d, fill: 'none', 'stroke-width': 1.2, opacity: 0.7, ...look })];

@@ -14,6 +14,8 @@ export interface AnswerPaper {
   readonly why: string | null;
   /** Papers below it that the limit cut off: "n more". */
   readonly hidden: number;
+  /** A reading list names it. */
+  readonly listed?: boolean;
   /** A system that people run, or the paper that describes one: drawn as a square. */
   readonly isSystem?: boolean;
 }

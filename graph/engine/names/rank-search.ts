@@ -105,7 +105,9 @@ function compareRanks(a: Rank, b: Rank): number {
 
 /** More cited first, then older (no year last), then by id. */
 function comparePapers(a: CountedPaper, b: CountedPaper): number {
-  if (a.counts.citations !== b.counts.citations) return b.counts.citations - a.counts.citations;
+  const cited = ({ counts, reportedCitationCount = 0 }: CountedPaper): number =>
+    Math.max(counts.citations, reportedCitationCount);
+  if (cited(a) !== cited(b)) return cited(b) - cited(a);
   const years = (a.year ?? Number.POSITIVE_INFINITY) - (b.year ?? Number.POSITIVE_INFINITY);
   if (a.year !== b.year) return years;
   return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;

@@ -9,6 +9,7 @@ import { citationsAmong, lineageAmong } from '../../lineage/arrays/lineage-dag.t
 import { mostCitedThenOldest } from '../../lineage/arrays/ranked-papers.ts';
 import { rowStart } from '../../lineage/arrays/walk-rows.ts';
 import { Descent } from '../../lineage/descent/descent.ts';
+import { renown } from '../../lineage/facts/paper-facts.ts';
 import { transitiveReduction } from '../../lineage/paths/transitive-reduction.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -18,7 +19,7 @@ import { listedPapers } from '../papers/listed-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { byYearThenId } from '../papers/paper-order.ts';
 
-const rule = 'those of the reading lists first, then those most cited in this graph';
+const rule = 'those of the reading lists first, then those most cited here and worldwide';
 /** A collection with fewer papers of its own also shows what several of them cite. */
 const fewPapers = 100;
 const severalCitations = 2;
@@ -28,8 +29,10 @@ export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: Fie
   const listed = await listedPapers(store, loaded);
   const firstChoice = query.ids === undefined ? [...listed] : await numbersOf(store, loaded, query.ids);
   const others = query.ids === undefined ? othersOf(graph, listed) : new Uint32Array();
-  const first = mostCitedThenOldest(graph, new Uint32Array(firstChoice), query.limit);
-  const numbers = [...first, ...mostCitedThenOldest(graph, others, query.limit - first.length)];
+  const facts = await loaded.facts([]);
+  const cited = (paper: number): number => renown(graph, facts, paper);
+  const first = mostCitedThenOldest(graph, new Uint32Array(firstChoice), query.limit, cited);
+  const numbers = [...first, ...mostCitedThenOldest(graph, others, query.limit - first.length, cited)];
   const papers = await NumberedPapers.fetch(store, loaded, numbers);
   const shown = numbers.map((number) => ({ paper: papers.paper(number), listed: listed.has(number) }));
   const total = firstChoice.length + others.length;

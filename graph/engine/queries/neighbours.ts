@@ -2,6 +2,7 @@
 import type { Neighbour } from '../../answers/paper.ts';
 import { statedScore } from '../../lineage/descent/descent.ts';
 import { weightedMentions } from '../../lineage/facts/citation-strength.ts';
+import { blendedCitations } from '../../lineage/facts/paper-facts.ts';
 import type { Citation, NeighbourDirection } from '../../model/citation.ts';
 import type { GraphStore, Page } from '../../store/graph-store.ts';
 import { findPaper } from '../names/find-papers.ts';
@@ -53,8 +54,10 @@ async function strongest(
   other: 'citing' | 'cited',
   limit: number,
 ): Promise<Citation[]> {
-  const outlines = await store.outlines(citations.map((citation) => citation[other]));
-  const timesCited = new Map(outlines.map(({ id, counts }) => [id, counts.citations]));
+  const papers = await store.papers(citations.map((citation) => citation[other]));
+  const timesCited = new Map(
+    [...papers].map(([id, paper]) => [id, blendedCitations(paper.counts.citations, paper.reportedCitationCount)]),
+  );
   const strengthOf = ({ mentions, where, how, ...ends }: Citation): number => {
     const score = statedScore(mentions === undefined ? undefined : weightedMentions(mentions, where), how);
     return score.mentions + score.stated + 0.15 * Math.log(1 + (timesCited.get(ends[other]) ?? 0));

@@ -160,8 +160,13 @@ export function mostCited(
 }
 
 /** The same by the citations in the graph; of two papers that are cited equally often, the older comes first. */
-export function mostCitedThenOldest(graph: CitationGraph, papers: Uint32Array, limit: number): number[] {
-  return mostCited(papers, limit, (paper) => timesCited(graph, paper), {
+export function mostCitedThenOldest(
+  graph: CitationGraph,
+  papers: Uint32Array,
+  limit: number,
+  citationsOf = (paper: number): number => timesCited(graph, paper),
+): number[] {
+  return mostCited(papers, limit, citationsOf, {
     compare: (a, b) => compareByAge(graph, a, b),
   });
 }

@@ -31,6 +31,8 @@ interface Term {
 }
 
 const maxWords = 3;
+/** Only titles in sentence case show which words are proper names. */
+const sentenceCaseVotes = 3;
 const minLast = 0.25;
 /** A term of which this share occurs within one longer term is a piece of that: "distributed file". */
 const mostlyWithin = 0.7;
@@ -50,7 +52,7 @@ const vagueWords = new Set(
 /** A phrase does not cross these words. */
 const joiningWords = new Set('among across associated based during following novel versus'.split(' '));
 
-/** Returns the terms of each group, best first, in lower case except for acronyms. */
+/** Returns the terms of each group, best first, in lower case except for acronyms and proper names. */
 export function titlePhrases(groups: readonly (readonly string[])[], options: PhraseOptions): string[][] {
   const chosen = groups.map((): Term[] => []);
   const given = new Set<Term>();
@@ -98,10 +100,14 @@ function countTerms(groups: readonly (readonly string[])[]): Term[] {
   const terms = new Map<string, Term>();
   groups.forEach((titles, group) => {
     for (const title of titles) {
+      const votes = isSentenceCase(title) ? sentenceCaseVotes : 1;
       for (const [key, { spelling, isLast }] of new Map(termsOf(title).map((each) => [keyOf(each.spelling), each]))) {
         const term = terms.get(key) ?? { key, spellings: new Map(), counts: new Map(), total: 0, last: 0 };
         terms.set(key, term);
-        term.spellings.set(spelling, (term.spellings.get(spelling) ?? 0) + 1);
+        term.spellings.set(
+          spelling,
+          (term.spellings.get(spelling) ?? 0) + (spelling === spelling.toLowerCase() ? 1 : votes),
+        );
         term.counts.set(group, (term.counts.get(group) ?? 0) + 1);
         term.total++;
         if (isLast) term.last++;
@@ -120,7 +126,7 @@ const notWords =
  * `isLast`: no content word follows.
  */
 export function termsOf(text: string): { spelling: string; isLast: boolean }[] {
-  const plain = lowerExceptAcronyms(text.replace(/[‐‑–]/g, '-')).replace(notWords, (piece) =>
+  const plain = lowerExceptNames(text.replace(/[‐‑–]/g, '-')).replace(notWords, (piece) =>
     /^['’]/.test(piece) ? '' : ',',
   );
   return plain.split(/[^\p{L}\p{N}\s'’-]+|\s-\s/u).flatMap((clause) => {
@@ -137,9 +143,18 @@ export function termsOf(text: string): { spelling: string; isLast: boolean }[] {
   });
 }
 
-function lowerExceptAcronyms(text: string): string {
+function lowerExceptNames(text: string): string {
   if (!/\p{Ll}/u.test(text)) return text.toLowerCase();
-  return text.replace(/[\p{L}\p{N}-]+/gu, (word) => (/[^-][\p{Lu}\d]/u.test(word) ? word : word.toLowerCase()));
+  const showsNames = isSentenceCase(text);
+  return text.replace(/[\p{L}\p{N}-]+/gu, (word, at: number) => {
+    const isName = showsNames && /^\p{L} $/u.test(text.slice(Math.max(0, at - 2), at));
+    return isName || /[^-][\p{Lu}\d]/u.test(word) ? word : word.toLowerCase();
+  });
+}
+
+/** Title case leaves only short words in lower case. */
+function isSentenceCase(text: string): boolean {
+  return (text.match(/ \p{Ll}{6}/gu)?.length ?? 0) >= 3;
 }
 
 function isContentWord(word: string): boolean {

@@ -48,7 +48,12 @@ export function citedWorldwide(
  * alone misses papers whose citers were not fetched; the second alone favours the manuals and methods that every field cites.
  */
 export function renown(graph: CitationGraph, facts: Pick<PaperFacts, 'worldwide'>, paper: number): number {
-  return Math.sqrt((1 + timesCited(graph, paper)) * (1 + citedWorldwide(graph, facts, paper))) - 1;
+  return blendedCitations(timesCited(graph, paper), facts.worldwide[paper]);
+}
+
+/** See `renown`. */
+export function blendedCitations(here: number, worldwide = 0): number {
+  return worldwide <= here ? here : Math.sqrt((1 + here) * (1 + worldwide)) - 1;
 }
 
 export function pagesOf({ notes, pages }: Pick<PaperFacts, 'notes' | 'pages'>, paper: number): number | undefined {

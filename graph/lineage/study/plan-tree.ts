@@ -26,13 +26,13 @@ const leastHeirs = 2;
 
 /**
  * @param planned the papers of the plan
- * @param familiar papers that the reader knows, or reads an easier account of: one heir is enough for them
+ * @param familiar papers that the reader knows, or reads an easier account of: one heir is enough for them. Null: no basis
  */
 export function planTree(
   graph: CitationGraph,
   facts: PaperFacts,
   planned: readonly number[],
-  familiar: ReadonlySet<number>,
+  familiar: ReadonlySet<number> | null,
 ): PlanTree {
   const rows = walkRows(graph, 'references', 'lineage');
   const scores = new Map<number, ReadonlyMap<number, DescentScore>>();
@@ -48,9 +48,10 @@ export function planTree(
     return found;
   };
   const inPlan = new Set(planned);
-  const first = mostWanted(planned, scoresOf, inPlan, familiar);
+  const first = familiar === null ? [] : mostWanted(planned, scoresOf, inPlan, familiar);
   // What the plan rests on rests on something too: Paxos on Lamport's clocks.
-  const basis = mostWanted([...planned, ...first], scoresOf, inPlan, new Set([...familiar, ...first]));
+  const basis =
+    familiar === null ? [] : mostWanted([...planned, ...first], scoresOf, inPlan, new Set([...familiar, ...first]));
   const shown = new Set([...planned, ...basis]);
   const origins = new Map<number, Origin>();
   for (const paper of shown) {
@@ -58,6 +59,11 @@ export function planTree(
     if (origin !== null) origins.set(paper, origin);
   }
   return { basis, origins };
+}
+
+/** Makes a tree of each stage, without a basis: in a long course, lines between stages would cross everything else. */
+export function stageTrees(graph: CitationGraph, facts: PaperFacts, stages: readonly (readonly number[])[]): PlanTree {
+  return { basis: [], origins: new Map(stages.flatMap((stage) => [...planTree(graph, facts, stage, null).origins])) };
 }
 
 /** A paper that is only named in passing, as far as is known, is no origin: better none than a wrong one. */

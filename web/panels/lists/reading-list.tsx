@@ -3,6 +3,7 @@ import { type Signal, useSignal } from '@preact/signals';
 import type { Entry, ListWithEntries } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { listOf } from '../../views/list/question.ts';
+import { planOf } from '../../views/plan/question.ts';
 import { Choice } from '../choice.tsx';
 import { PaperButton } from '../paper-button.tsx';
 import { webAddress } from '../paper-words.ts';
@@ -27,6 +28,11 @@ export function ReadingList({ list }: { readonly list: ListWithEntries }) {
   return (
     <div class="list">
       <p class="muted">{listSummaryLine(list)}.</p>
+      {list.matched > 2 && (
+        <button type="button" class="button" onClick={() => actions.ask(planOf(`${list.id} (section)`))}>
+          Plan a course
+        </button>
+      )}{' '}
       {open > 0 && (
         <button type="button" class="button" onClick={() => actions.openSettling(list.id)}>
           Settle {open} {open === 1 ? 'line' : 'lines'}

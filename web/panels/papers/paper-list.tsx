@@ -7,6 +7,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { printNumber } from '../../state/print-number.ts';
+import { ListedMark } from '../listed-mark.tsx';
 import { calledName, titleBeside } from '../paper-words.ts';
 import { ClusterDot } from './cluster-dot.tsx';
 
@@ -14,6 +15,7 @@ export interface ListedPaper {
   readonly paper: Paper;
   /** What is said of it here; null for its title. */
   readonly says: string | null;
+  readonly isListed?: boolean;
 }
 
 /** So many are drawn at once: thousands would take long, and nobody reads them. */
@@ -71,7 +73,7 @@ interface RowProps extends ListedPaper {
   readonly onFocus: () => void;
 }
 
-function Row({ paper, says, isTabStop, onFocus }: RowProps) {
+function Row({ paper, says, isListed, isTabStop, onFocus }: RowProps) {
   const { state, actions } = useExplorer();
   const isSelected = state.value.selected.includes(paper.id);
   const name = calledName(paper);
@@ -99,7 +101,10 @@ function Row({ paper, says, isTabStop, onFocus }: RowProps) {
       >
         <ClusterDot id={paper.id} />
         <b dir="auto">{name}</b>
-        <span class="muted">{paper.year ?? 'no year'}</span>
+        <span class="muted">
+          {isListed && <ListedMark />}
+          {paper.year ?? 'no year'}
+        </span>
         {under !== '' && (
           <span class="paper-says muted" dir="auto">
             {under}

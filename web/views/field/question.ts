@@ -38,7 +38,7 @@ export function fieldPicture(
   return {
     kind: 'field',
     key: `field ${query.limit}`,
-    papers: papers.map(({ paper }) => ({ side: 'field', depth: 0, parent: null, why: null, hidden: 0, paper })),
+    papers: papers.map((each) => ({ side: 'field', depth: 0, parent: null, why: null, hidden: 0, ...each })),
     citations,
     highlighted: null,
     truncated,

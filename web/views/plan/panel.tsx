@@ -7,8 +7,8 @@ import { calledName } from '../../panels/paper-words.ts';
 import { WayBack } from '../../panels/way-back.tsx';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
-import { planLabels, planProgress, readingPlaces, rounded, weeksOf } from './plan-progress.ts';
-import { PlanStep } from './plan-step.tsx';
+import { planLabels, planProgress, readingPlaces, weeksOf } from './plan-progress.ts';
+import { MaterialStep, PlanStep } from './plan-step.tsx';
 import type { PlanQuestion } from './question.ts';
 import './plan.css';
 
@@ -27,16 +27,19 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
           {progress.read} of {progress.papers} papers read
         </span>
         <span>
-          {rounded(progress.hoursLeft)} of {rounded(progress.hours)} hours to go
+          {progress.hoursLeft} of {progress.hours} hours to go
         </span>
       </p>
-      {answer.stages.map(({ title, papers }) => (
+      {answer.stages.map(({ title, papers, materials = [] }) => (
         <section key={title} class="plan-stage">
           <h3>
             <span dir="auto">{title}</span>
-            <span class="muted">{weeksOf(papers, answer.weeks)}</span>
+            <span class="muted">{weeksOf(papers, answer.weeks, materials)}</span>
           </h3>
           <ol>
+            {materials.map((material) => (
+              <MaterialStep key={material.url} material={material} />
+            ))}
             {papers.map((each) => (
               <PlanStep
                 key={each.paper.id}
@@ -69,7 +72,7 @@ function Sentence({ question, plan }: { readonly question: PlanQuestion; readonl
       <NameField
         label="Paper or topic"
         value={plan.goal.text}
-        choose={(of) => actions.ask({ ...question, of, more: 0 })}
+        choose={(of) => actions.ask({ ...question, of, more: 0, include: [] })}
       />{' '}
       in{' '}
       <span class="unbroken">

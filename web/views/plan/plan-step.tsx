@@ -1,7 +1,9 @@
 /** One paper of a plan: what was read takes one line, the next one has the buttons. */
+import { materialInWords } from '../../../graph/model/reasons-in-words.ts';
+import { ListedMark } from '../../panels/listed-mark.tsx';
 import { titleBeside, webAddress } from '../../panels/paper-words.ts';
 import { useExplorer } from '../../state/context.ts';
-import { inHours, type PlannedPaper } from './plan-progress.ts';
+import { inHours, type Material, type PlannedPaper } from './plan-progress.ts';
 
 interface Props {
   readonly planned: PlannedPaper;
@@ -38,6 +40,7 @@ export function PlanStep({ planned, label, place, isNext }: Props) {
         <b>{name}</b> {(isRead || paper.shortName === undefined) && more}
       </button>
       <span class="plan-hours muted">
+        {planned.listed && <ListedMark />}
         {isNext && <b class="plan-next">Next</b>}
         {isNext && ' · '}
         {inHours(hours)}
@@ -58,6 +61,19 @@ export function PlanStep({ planned, label, place, isNext }: Props) {
           {isNext && <NextButtons planned={planned} />}
         </div>
       )}
+    </li>
+  );
+}
+
+export function MaterialStep({ material: { text, url, kind, hours } }: { readonly material: Material }) {
+  return (
+    <li class="plan-step">
+      <span />
+      <a class="plan-name" dir="auto" href={webAddress(url) ?? '#'} target="_blank" rel="noreferrer">
+        {text}
+      </a>
+      <span class="plan-hours muted">{inHours(hours)}</span>
+      <p class="plan-about">{materialInWords(kind)}</p>
     </li>
   );
 }

@@ -2,7 +2,7 @@
 import { labelOf } from '../../../graph/model/paper-label.ts';
 import type { Api, Paper, Plan, SaidQuestion } from '../../api/client.ts';
 import { subjectName } from '../../panels/paper-words.ts';
-import { numberIn } from '../../state/address.ts';
+import { idsIn, numberIn } from '../../state/address.ts';
 import type { AddressParts, Kind } from '../../state/question.ts';
 
 export interface PlanQuestion {
@@ -15,11 +15,13 @@ export interface PlanQuestion {
   readonly hours: number;
   /** Papers beyond the few that a teacher would name. */
   readonly more: number;
+  /** Ids of papers that it must contain. */
+  readonly include: readonly string[];
   /** Whether papers that were read are left out, and what only they needed. */
   readonly isWithoutRead: boolean;
 }
 
-const ordinary = { weeks: null, hours: 5, more: 0, isWithoutRead: false } as const;
+const ordinary = { weeks: null, hours: 5, more: 0, include: [], isWithoutRead: false } as const;
 const mostWeeks = 52;
 const mostHours = 60;
 /** Of an example: known to many, and with something before it. */
@@ -39,14 +41,16 @@ export const planKind: Kind<PlanQuestion, Plan> = {
       weeks: numberIn(query, 'weeks', 1, mostWeeks),
       hours: numberIn(query, 'hours', 1, mostHours) ?? ordinary.hours,
       more: numberIn(query, 'more', 0, 50) ?? ordinary.more,
+      include: idsIn(query, 'include'),
       isWithoutRead: query.get('without') === 'read',
     });
   },
-  toAddress: ({ of, weeks, hours, more, isWithoutRead }): AddressParts => [
+  toAddress: ({ of, weeks, hours, more, include, isWithoutRead }): AddressParts => [
     ['plan', of],
     ...(weeks === null ? [] : [['weeks', weeks] as const]),
     ...(hours === ordinary.hours ? [] : [['hours', hours] as const]),
     ...(more === 0 ? [] : [['more', more] as const]),
+    ...include.map((id) => ['include', id] as const),
     ...(isWithoutRead ? [['without', 'read'] as const] : []),
   ],
   load: async (api: Api, question, abort) => {
@@ -71,8 +75,12 @@ export const planKind: Kind<PlanQuestion, Plan> = {
   fromAsked: ({ question }: SaidQuestion) => {
     if (question.ask !== 'plan' && question.ask !== 'prerequisites') return null;
     const { of } = question;
-    const { weeks = null, hours = ordinary.hours } = question.ask === 'plan' ? question : {};
-    return planOf(of.papers.length === 1 ? of.papers[0]! : of.text, { weeks, hours });
+    const { weeks = null, hours = ordinary.hours, include = [] } = question.ask === 'plan' ? question : {};
+    return planOf(of.papers.length === 1 ? of.papers[0]! : of.text, {
+      weeks,
+      hours,
+      include: include.map(({ papers }) => papers[0]!),
+    });
   },
   // A newer paper has something to read before it.
   async example(papers: readonly Paper[]) {

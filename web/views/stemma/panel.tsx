@@ -14,7 +14,7 @@ import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { whyListed } from '../../state/why-shown.ts';
-import { type StemmaQuestion, stemmaKind } from './question.ts';
+import { mostPapers, type StemmaQuestion, stemmaKind, stemmaOf } from './question.ts';
 import { StemmaControls } from './stemma-controls.tsx';
 
 const tabs = ['newer', 'systems', 'older'] as const;
@@ -34,14 +34,20 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
   const here = tabs.filter((tab) => papersOf(tab).length > 0);
   const tab = here.find((each) => each === chosen.value) ?? here[0];
   const papers =
-    tab === undefined ? [] : papersOf(tab).map((each) => ({ paper: each.paper, says: whyListed(answer, each) }));
+    tab === undefined
+      ? []
+      : papersOf(tab).map((each) => ({
+          paper: each.paper,
+          isListed: each.listed === true,
+          says: whyListed(answer, each),
+        }));
   return (
     <>
       <WayBack />
       <Heading>{stemmaKind.title(question, answer)}</Heading>
       <StemmaControls question={question} />
       <Coverage question={question} answer={answer} />
-      <Size answer={answer} order={order} />
+      <Size question={question} answer={answer} order={order} />
       {here.length > 1 && tab !== undefined && (
         <Tabs
           label="Papers"
@@ -73,9 +79,9 @@ function Coverage({ question: { way }, answer }: Shown<StemmaQuestion, Answer>) 
 }
 
 /** How many there are, how much of it rests on known reference lists, and whether the whole graph was looked at. */
-function Size({ answer, order }: { readonly answer: Answer; readonly order: Signal<ListOrder> }) {
+function Size({ question, answer, order }: Shown<StemmaQuestion, Answer> & { readonly order: Signal<ListOrder> }) {
   const { scope } = answer;
-  const rest = [leftOutAsPassing(answer), provisional(answer)].filter((each) => each !== null);
+  const known = provisional(answer);
   return (
     <div class="answer-size muted">
       <p>
@@ -90,9 +96,26 @@ function Size({ answer, order }: { readonly answer: Answer; readonly order: Sign
         />
         <SelectAll />
       </p>
-      {rest.length > 0 && <p>{rest.join(' ')}</p>}
+      <InPassing question={question} answer={answer} />
+      {known !== null && <p>{known}</p>}
       {scope !== null && <p title={scope.reason}>{partLookedAt(scope)}</p>}
     </div>
+  );
+}
+
+function InPassing({ question, answer }: Shown<StemmaQuestion, Answer>) {
+  const { actions } = useExplorer();
+  const { passing, roots } = question;
+  const note = passing ? 'Citations in passing are shown too.' : leftOutAsPassing(answer);
+  const toggled = { ...question, passing: !passing, limit: passing ? stemmaOf(roots).limit : mostPapers };
+  if (note === null) return null;
+  return (
+    <p>
+      {note}{' '}
+      <button type="button" class="link-button" onClick={() => actions.ask(toggled)}>
+        {passing ? 'Hide them' : 'Show them'}
+      </button>
+    </p>
   );
 }
 

@@ -24,9 +24,11 @@ export interface StemmaQuestion {
   readonly limit: number;
   /** Papers whose cut branches ("n more") are shown whole. */
   readonly opened: readonly string[];
+  /** Also papers that cite, or are cited, only in passing. */
+  readonly passing: boolean;
 }
 
-const ordinary = { way: 'down', depth: 2, from: null, to: null, limit: 90, opened: [] } as const;
+const ordinary = { way: 'down', depth: 2, from: null, to: null, limit: 90, opened: [], passing: false } as const;
 export const mostPapers = 500;
 const mostSteps = 1000;
 /** Of a topic: its most typical papers. */
@@ -62,6 +64,7 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
       to: numberIn(query, 'to', 0, 9999),
       limit: numberIn(query, 'limit', 1, mostPapers) ?? ordinary.limit,
       opened: idsIn(query, 'open'),
+      passing: query.get('passing') === 'shown',
     });
   },
   toAddress: ({ roots, opened, ...question }): AddressParts => [
@@ -70,6 +73,7 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
       const value = question[name];
       return value === null || value === ordinary[name] ? [] : [[name, value] as const];
     }),
+    ...(question.passing ? [['passing', 'shown'] as const] : []),
     ...opened.map((id) => ['open', id] as const),
   ],
   async load(api: Api, question, abort) {
@@ -129,10 +133,19 @@ function isWithin(year: number | null, { from, to }: StemmaQuestion): boolean {
 }
 
 /** Both ways are two trees, each with half of the papers. */
-function treesOf({ roots, way, depth, from, to, limit, opened }: StemmaQuestion): ApiQuestion[] {
+function treesOf({ roots, way, depth, from, to, limit, opened, passing }: StemmaQuestion): ApiQuestion[] {
   const directions = { down: ['descendants'], up: ['ancestors'], both: ['ancestors', 'descendants'] } as const;
   const each = way === 'both' ? Math.ceil(limit / 2) : limit;
-  return directions[way].map((direction) => ({ ids: roots, direction, depth, from, to, limit: each, open: opened }));
+  return directions[way].map((direction) => ({
+    ids: roots,
+    direction,
+    depth,
+    from,
+    to,
+    limit: each,
+    open: opened,
+    passing,
+  }));
 }
 
 /** Opening a cut branch or asking for more papers adds to the picture; all else makes another one. */

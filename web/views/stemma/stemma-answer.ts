@@ -9,8 +9,8 @@ const rootAt = { side: 'root', depth: 0, parent: null, why: null } as const;
 /** One or two family trees that share their roots. @param key of the picture */
 export function stemmaAnswer(answers: readonly StemmaAnswer[], key: string): Omit<Answer, 'more'> {
   const roots = new Map<string, AnswerPaper>();
-  for (const { paper, hidden } of answers.flatMap((answer) => answer.roots)) {
-    roots.set(paper.id, { ...rootAt, paper, hidden: hidden + (roots.get(paper.id)?.hidden ?? 0) });
+  for (const { paper, hidden, listed } of answers.flatMap((answer) => answer.roots)) {
+    roots.set(paper.id, { ...rootAt, paper, listed, hidden: hidden + (roots.get(paper.id)?.hidden ?? 0) });
   }
   const trees = answers.map(({ query, papers }) => {
     const side = query.direction === 'descendants' ? ('newer' as const) : ('older' as const);

@@ -1,5 +1,5 @@
 /** Divides the papers of a course into units: by the list's sections where they name subjects, else into clusters. */
-import { unknownYear } from '../../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, citersOf, referencesOf, unknownYear } from '../../../lineage/arrays/citation-graph.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { likeness } from '../../../lineage/similarity/likeness.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
@@ -16,6 +16,7 @@ export interface CourseUnit {
 const sectionCount = { min: 3, max: 16 } as const;
 /** A paper is compared with this many of each unit. */
 const compared = 5;
+const maxNeighbours = 400;
 const dateHeading = /\b(?:19|20)\d\ds?\b/;
 
 /**
@@ -50,20 +51,34 @@ export function joinNearest(
   }
 }
 
-/** Returns the clusters of the papers, the oldest first. */
+/** Returns the clusters of the papers, the oldest first. Neighbours of the `own` papers give each enough titles for a name. */
 export async function unitsByCluster(
   store: GraphStore,
   loaded: LoadedGraph,
   facts: PaperFacts,
   papers: readonly number[],
+  own: readonly number[],
 ): Promise<CourseUnit[]> {
-  const { parts } = subjectParts(loaded, facts, papers, await titlesOf(store, loaded, papers));
+  const all = [...new Set([...papers, ...neighboursOf(loaded.graph, facts, own)])];
+  const { parts } = subjectParts(loaded, facts, all, await titlesOf(store, loaded, all));
   if (parts.length < 2) return [{ title: 'Papers', papers: [...papers] }];
   const medianYear = (unit: CourseUnit): number => {
     const years = unit.papers.map((paper) => loaded.graph.years[paper]!).filter((year) => year !== unknownYear);
     return years.sort((a, b) => a - b)[years.length >> 1] ?? 0;
   };
   return parts
-    .map((part) => ({ title: capitalized(part.terms.slice(0, 2).join(', ')), papers: [...part.papers] }))
+    .map((part) => ({
+      title: capitalized(part.terms.slice(0, 2).join(', ')),
+      papers: part.papers.filter((paper) => papers.includes(paper)),
+    }))
     .sort((a, b) => medianYear(a) - medianYear(b));
+}
+
+/** Returns as many for each paper: its latest references and earliest citers, which are closest to it. */
+function neighboursOf(graph: CitationGraph, { isReadable }: PaperFacts, papers: readonly number[]): number[] {
+  const count = Math.floor(maxNeighbours / 2 / Math.max(20, papers.length));
+  if (count === 0) return [];
+  return papers
+    .flatMap((paper) => [...referencesOf(graph, paper).subarray(-count), ...citersOf(graph, paper).subarray(0, count)])
+    .filter((paper) => isReadable[paper] === 1);
 }

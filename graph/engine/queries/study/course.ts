@@ -124,7 +124,7 @@ function ownPapers({ facts, members, known, worthOf }: Course, entryOf: Readonly
     .slice(0, max.own);
 }
 
-/** Divides the subject's papers together with related ones, which fill spare time and give clusters enough titles for a name. */
+/** Divides the subject's papers together with related ones, which fill spare time. */
 async function unitsOf(
   store: GraphStore,
   { loaded, facts, known, included }: Course,
@@ -144,7 +144,7 @@ async function unitsOf(
     [...entryOf].filter(([paper]) => own.includes(paper)).map(([paper, { section }]) => [paper, section]),
   );
   const units = unitsBySection(sectionOf);
-  if (units.length === 0) return unitsByCluster(store, loaded, facts, all);
+  if (units.length === 0) return unitsByCluster(store, loaded, facts, all, own);
   joinNearest(
     loaded,
     facts,

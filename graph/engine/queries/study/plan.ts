@@ -8,7 +8,7 @@ import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../../../lineage/arrays/walk-rows.ts';
 import { findName } from '../../../lineage/facts/name-index.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
-import { planTree } from '../../../lineage/study/plan-tree.ts';
+import { planTree, stageTrees } from '../../../lineage/study/plan-tree.ts';
 import {
   beforePaper,
   ofTopic,
@@ -83,7 +83,13 @@ export async function planFor(
     : syllabusFor(graph, facts, query.of, wishes, systems);
   const all = goal === null ? stages : [...stages, { papers: [goal], materials: [] }];
   const whole = all.flatMap((stage) => stage.papers);
-  const tree = planTree(graph, facts, whole, new Set([...wishes.known, ...insteads(chosen)]));
+  const tree = isCourse
+    ? stageTrees(
+        graph,
+        facts,
+        stages.map((stage) => stage.papers),
+      )
+    : planTree(graph, facts, whole, new Set([...wishes.known, ...insteads(chosen)]));
   const papers = await NumberedPapers.fetch(store, loaded, [...whole, ...tree.basis, ...left, ...insteads(chosen)]);
   const origins = await PlanOrigins.load(store, { graph, facts, papers, tree });
   const reasons = await StudyReasons.load(store, papers, { goal, chosen });

@@ -213,27 +213,15 @@ describe('stemmaRows', () => {
   });
 });
 
-describe('rowsOnAxis with groups', () => {
+describe('rowsOnAxis with weights', () => {
   const heirs = Array.from({ length: 40 }, (_, at): StemmaPaper => ({ id: `p${at}`, parent: 'root', year: 2000 + at }));
   const papers = [{ id: 'root', parent: null, year: 1990 }, ...heirs];
   const xOf = new Map(papers.map(({ id, year }) => [id, (year! - 1990) * 10]));
   const widths = new Map(papers.map(({ id }) => [id, 30]));
 
-  it('lets the children of one paper share rows, as many as labels allow', () => {
-    const rows = rowsOnAxis(papers, xOf, widths, 5, () => 0, 'shared');
-    // A label and its gap cover less than four years.
-    expect(new Set(rows.values()).size).toBeLessThanOrEqual(5);
-    for (const [at, a] of heirs.entries()) {
-      for (const b of heirs.slice(at + 1, at + 4)) expect(rows.get(a.id)).not.toBe(rows.get(b.id));
-    }
-  });
-
-  it('places the largest group first, and the oldest of each before the others', () => {
-    const isLarge = (id: string) => Number(id.slice(1)) % 4 !== 0;
-    const sameYear = new Map([...xOf].map(([id]) => [id, id === 'root' ? 0 : 100]));
-    const rows = rowsOnAxis(papers, sameYear, widths, 5, (id) => (isLarge(id) ? 1 : 0), 'shared');
-    const rowsOf = (large: boolean) => heirs.filter(({ id }) => isLarge(id) === large).map(({ id }) => rows.get(id)!);
-    const besideRoot = 0;
-    expect(Math.max(...rowsOf(true))).toBeLessThan(Math.min(...rowsOf(false).filter((row) => row !== besideRoot)));
+  it('gives siblings a row each, the heaviest first', () => {
+    const weights = new Map(heirs.map(({ id }, at) => [id, 40 - ((7 * at) % 40)]));
+    const rows = rowsOnAxis(papers, xOf, widths, 5, weights);
+    expect(heirs.map(({ id }) => rows.get(id))).toEqual(heirs.map((_, at) => (7 * at) % 40));
   });
 });

@@ -72,14 +72,14 @@ describe('the stemma on the stage', () => {
   it('draws a branch from the paper that cites to the one it cites', () => {
     const papers: StemmaInput[] = [
       { id: 'root', year: 2000, side: 'root', parent: null, group: null, citations: 1, labelWidth: 20 },
-      { id: 'newer', year: 2005, side: 'newer', parent: 'root', group: 0, citations: 0, labelWidth: 20 },
+      { id: 'newer', year: 2005, side: 'newer', parent: 'root', citations: 0, labelWidth: 20 },
       { id: 'older', year: 1990, side: 'older', parent: 'root', group: 0, citations: 0, labelWidth: 20 },
     ];
     const ends = stemmaLayout(papers, stage).lines.map(({ citing, cited }) => `${citing} ${cited}`);
     expect(ends.sort()).toEqual(['newer root', 'root older']);
   });
 
-  it('gives each child a row of its own while all fit, and lets them share rows when they do not', () => {
+  it('gives each child a row of its own even if they do not all fit, so that siblings never look like a chain', () => {
     const rowsWith = (children: number) => {
       const papers = Array.from({ length: children + 1 }, (_, at): StemmaInput => {
         const isRoot = at === 0;
@@ -92,8 +92,7 @@ describe('the stemma on the stage', () => {
     // The first child goes on in the row of the root.
     expect(rowsWith(30).rows).toBe(30);
     expect(rowsWith(30).height).toBeLessThanOrEqual(stage.height);
-    expect(rowsWith(60).rows).toBeLessThan(40);
-    expect(rowsWith(60).height).toBeLessThanOrEqual(stage.height);
+    expect(rowsWith(60).rows).toBe(60);
   });
 
   it('runs the years from left to right for all trees, newer and older, of several roots', () => {
@@ -118,7 +117,7 @@ describe('the stemma on the stage', () => {
         const places = new Map(scene.nodes.map((node) => [node.id, node]));
         expect(places.size).toBe(papers.length);
         eachPair(scene, papers, (a, b) => expect(a[1] <= b[0] || b[1] <= a[0]).toBe(true));
-        for (const { citing, cited, parent, rail } of scene.lines) {
+        for (const { citing, cited, parent } of scene.lines) {
           const from = places.get(parent!)!;
           const to = places.get(parent === citing ? cited : citing)!;
           for (const node of scene.nodes) {
@@ -127,7 +126,7 @@ describe('the stemma on the stage', () => {
             const [top, bottom] = [Math.min(from.y, to.y), Math.max(from.y, to.y)];
             const isCrossedDown = left < from.x && from.x < right && top < node.y && node.y < bottom;
             const isBeside = left < Math.max(from.x, to.x) && right > Math.min(from.x, to.x);
-            const isCrossedLevel = isBeside && (rail === null ? node.y === to.y : Math.abs(node.y - rail) < 7.4);
+            const isCrossedLevel = isBeside && node.y === to.y;
             expect([node.id, isCrossedDown, isCrossedLevel]).toEqual([node.id, false, false]);
           }
         }
