@@ -1,5 +1,6 @@
 /** Turns the inputs that a user names into the plan of an ingest, and runs it. */
 
+import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
@@ -51,7 +52,7 @@ export async function bundledPlan(online: Online | null = null): Promise<IngestP
     ...budgetOf(online),
     inputs: [
       { name: list.origin, contents: [list.text, ...(online?.inputs ?? [])] },
-      { name: collectionInput('bundled'), contents: [await readFile(bibliography, 'utf8')] },
+      { name: collectionInput('bundled'), contents: [await fileHash(bibliography)] },
     ],
     request: async () => ({
       lists: [list],
@@ -90,7 +91,7 @@ export async function listsPlan(
   const files = [bundledBibliographies(), ...options.bibliographies]
     .map((path, at) => ({ path, name: sourceName(path, at) }))
     .slice(options.bundledLookup === false ? 1 : 0);
-  const bibliographies = await Promise.all(files.map(({ path }) => readBibliographyText(path)));
+  const bibliographies = await Promise.all(files.map(({ path }) => fileHash(path)));
   const { online = null, posted } = options;
   const further = [...bibliographies, String(options.names), ...(online?.inputs ?? [])];
   return {
@@ -196,11 +197,13 @@ async function readGivenList(name: string, { format, online, allowPrivate }: Giv
   return readListFile(name, { format });
 }
 
-async function readBibliographyText(path: string): Promise<string> {
-  return readFile(path, 'utf8').catch((cause: NodeJS.ErrnoException) => {
+/** Tells the journal whether a bibliography has changed, without keeping its text in memory. */
+async function fileHash(path: string): Promise<string> {
+  const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
     if (cause.code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
     throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
   });
+  return hash('sha256', bytes);
 }
 
 /** A list that was sent to the server as text, or by its address. */

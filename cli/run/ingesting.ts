@@ -13,7 +13,7 @@ export function runPlan(
   options: { json: boolean; always: boolean; home: string; isKillable?: boolean },
 ): Promise<IngestReport | null> {
   // V8 would let the heap grow to four times the live data before it collects, and an ingest makes much garbage.
-  setFlagsFromString('--heap-growing-percent=40');
+  setFlagsFromString('--heap-growing-percent=60');
   return withProgress(options.json, (hooks) => executePlan(stores, plan, { ...options, ...hooks }), options);
 }
 
