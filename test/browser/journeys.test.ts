@@ -30,7 +30,7 @@ test('what builds on Paxos: from the search box to the BibTeX of all of it', asy
   const download = page.waitForEvent('download');
   await tray(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
   const text = await readFile(await (await download).path(), 'utf8');
-  expect(text.match(/^@\w+\{/gm)).toHaveLength(84);
+  expect(text.match(/^@\w+\{/gm)).toHaveLength(91);
   expect(text).toMatch(/@article\{lamport1998part/);
   expect(text).toContain('burrows2006chubby');
 });
@@ -48,7 +48,7 @@ test('the same with the keyboard alone', async ({ page }) => {
   await page.keyboard.press(' ');
   await expect(tray(page)).toContainText('1 selected');
   await page.keyboard.press('a');
-  await expect(tray(page)).toContainText('84 selected');
+  await expect(tray(page)).toContainText('91 selected');
   await page.keyboard.press('End');
   await expect(rows(page).last().getByRole('button')).toBeFocused();
   await page.keyboard.press('Enter');
@@ -134,7 +134,7 @@ test('the parts of a question can be changed', async ({ page }) => {
   await ready(page);
   const years = await rows(page).locator('.paper-row > .muted:nth-of-type(2)').allTextContents();
   expect(years.length).toBeGreaterThan(5);
-  for (const year of years) expect(Number(year)).toBeGreaterThanOrEqual(2000);
+  for (const year of years) expect(Number(year.replace('★', ''))).toBeGreaterThanOrEqual(2000);
 });
 
 test('every line of a reading list is there, with what became of it and why', async ({ page, request }) => {
@@ -200,4 +200,21 @@ test('a paper says what it takes from whom, and a system stands where it was bui
   await panel(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
   await expect(panel(page).getByRole('button', { name: 'Copied' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^@\w+\{decandia2007/);
+});
+
+test('one click shows the papers that are cited only in passing', async ({ page }) => {
+  await open(page, `/?stemma=${paxos}&way=up&depth=1`);
+  const before = await rows(page).count();
+  await page.getByRole('button', { name: 'Show them' }).click();
+  await expect.poll(() => rows(page).count()).toBeGreaterThan(before);
+  await page.getByRole('button', { name: 'Hide them' }).click();
+  await expect(rows(page)).toHaveCount(before);
+});
+
+test('the rows of a course add up to its hours', async ({ page }) => {
+  await open(page, '/?plan=distributed-systems+(section)&weeks=12');
+  await expect(page.getByRole('link', { name: 'CAP Theorem' })).toBeVisible();
+  const times = (await page.locator('.plan-hours').allTextContents()).map((text) => /([\d.]+) (h|min)$/.exec(text));
+  const total = times.reduce((sum, [, number, unit]) => sum + Number(number) / (unit === 'h' ? 1 : 60), 0);
+  await expect(page.locator('.plan-size')).toContainText(`of ${total} hours`);
 });

@@ -10,7 +10,7 @@ import { yearOptions } from './lineage.ts';
 /** A tree is chosen from at least this many of the nearest papers. */
 const minCandidates = 400;
 /** Landmarks take at most this share of the limit, and need this many citations. */
-const landmarks = { share: 1 / 6, max: 15, minRenown: 10 } as const;
+const landmarks = { share: 1 / 4, max: 25, minRenown: 10 } as const;
 
 /** Returns the nearest and most cited papers of the walk, and its listed papers with those that lead to them. */
 export async function treeCandidates(

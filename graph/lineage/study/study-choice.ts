@@ -45,6 +45,8 @@ const mostNearest = 4;
 /** What is worth less is left out, once there are some: need is at most 2, and counts up to four times for what all cite. */
 const leastWorth = 1.55;
 const fewest = 4;
+/** Without labels the ranking is less sure, so a plan takes more of it. */
+const minWithoutLabels = 6;
 /** Under a topic, what is worth less than this part of the best is left out. */
 const strongPart = 0.3;
 /** A paper of a topic that is worth less than this part of its best has little to do with it. */
@@ -72,10 +74,11 @@ export function beforePaper(
     .filter((paper) => isWorthReading(facts, paper) && !nearest.includes(paper))
     .map((paper) => ({ paper, worth: need.get(paper)! * fame(graph, facts, paper) * ease(facts, paper) }))
     .sort((a, b) => b.worth - a.worth || a.paper - b.paper);
+  const minPapers = facts.strength.kindsOf(goal).length > 0 ? fewest : minWithoutLabels;
   const best = rest[0]?.worth ?? 0;
   const ranked = [
     ...nearest.map((paper) => ({ paper, worth: best + (need.get(paper) ?? 0) })),
-    ...rest.filter(({ worth }, at) => isGenerous || at + nearest.length < fewest || worth >= leastWorth),
+    ...rest.filter(({ worth }, at) => isGenerous || at + nearest.length < minPapers || worth >= leastWorth),
   ];
   return withoutRepeats(facts, ranked, easier, new Set([goal, ...known]), limit);
 }

@@ -1,5 +1,5 @@
 /** Measures trees and plans of the bundled field against its model-labelled links of descent, with evidence withheld. */
-import { stemmaDefaults } from '../../../graph/engine/bounds.ts';
+import { stemmaDefaults } from '../../../graph/answers/bounds.ts';
 import { readHeldGraph } from '../../../graph/engine/memory/held-graph.ts';
 import { collectedFacts, toFacts } from '../../../graph/engine/memory/load-facts.ts';
 import type { LoadedGraph } from '../../../graph/engine/memory/loaded-graph.ts';
