@@ -104,6 +104,15 @@ export function identifierKeys(identifiers: Identifiers): string[] {
   return keys;
 }
 
+/** The usual URLs of a paper's page, as people paste them into a question. */
+const paperPages = [
+  ['pmid', /^(?:pubmed\.ncbi\.nlm\.nih\.gov|ncbi\.nlm\.nih\.gov\/pubmed)\/(\d+)(?:[/?#.v]\S*)?$/],
+  ['pmcid', /^(?:pmc\.ncbi\.nlm\.nih\.gov|ncbi\.nlm\.nih\.gov\/pmc)\/articles\/(PMC\d+)(?:[/?#.v]\S*)?$/],
+  ['acl', /^aclanthology\.org\/([A-Z]\d\d-\d{4}|\d{4}\.[\w-]+\.\d+)(?:[/?#.v]\S*)?$/],
+  ['corpusid', /^api\.semanticscholar\.org\/CorpusID:(\d+)$/i],
+  ['openreview', /^openreview\.net\/(?:forum|pdf)\?id=([\w-]+)(?:[&#]\S*)?$/],
+] as const;
+
 /**
  * What someone typed for a paper, as the key under which the graph may know it: our own ids, `doi:`, `arXiv:`, resolver
  * links, bare DOIs and arXiv ids in any usual spelling. Returns null when the text is no identifier at all.
@@ -115,6 +124,10 @@ export function parseIdentifier(text: string): string | null {
   if (numbered !== undefined && /^[\s.,;]*$/.test(withoutLabelledNumbers(trimmed))) return numbered;
   const [, name, value] = /^(openalex|s2|dblp|acm|openreview|acl):(?!\/\/)\s*(\S+)$/i.exec(trimmed) ?? [];
   if (value !== undefined) return canonical(name!.toLowerCase() as Scheme, value);
+  for (const [scheme, page] of paperPages) {
+    const id = page.exec(trimmed.replace(/^(?:https?:\/\/)?(?:www\.)?/, ''))?.[1];
+    if (id !== undefined) return toKey(scheme, id);
+  }
   const arxiv = parseArxivId(trimmed);
   if (arxiv !== null) return toKey('arxiv', arxiv);
   const doi = parseDoi(trimmed);

@@ -6,6 +6,7 @@ import { identifierKeys, parseIdentifier } from '../../../graph/model/identifier
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import type { PendingReference } from '../../library/pending-references.ts';
 import { type IngestStage, type OnIngestEvent, stageProgress } from '../../progress.ts';
+import { isIdentifier } from '../../read/citation/clean-text.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { OnFound } from '../line-events.ts';
@@ -168,7 +169,7 @@ function isOpen(
   found: FoundWorks,
 ): boolean {
   const records = known.get(mention) ?? [];
-  const isNameless = mention.title === '' && mention.text === undefined;
+  const isNameless = mention.title === '' && (mention.text === undefined || isIdentifier(mention.text));
   if (hasReferences(records) || !searchedKinds.has(item.kind) || isNameless) return false;
   return found.related(groupOf(mention, records)).length === 0;
 }

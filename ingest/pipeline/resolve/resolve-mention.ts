@@ -5,6 +5,7 @@
 
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { EntryKind, LookUpTry, MatchCandidate } from '../../../graph/model/reading-list.ts';
+import { isIdentifier } from '../../read/citation/clean-text.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
@@ -181,7 +182,11 @@ function notMatched(mention: PaperMention, kind: EntryKind, near: readonly Candi
   const open = { confidence: null, id: null, candidates };
   if (candidates.length > 0 && !aboutPapers.has(kind)) return { status: 'ambiguous', rule: 'similar-title', ...open };
   const untitled = identifierKeys(mention.identifiers).length > 0 ? 'unknown-identifier' : 'no-title';
-  return { status: 'unresolved', rule: lines.length === 0 ? untitled : 'nothing-similar', ...open };
+  return {
+    status: 'unresolved',
+    rule: lines.length === 0 || isIdentifier(mention.text ?? '') ? untitled : 'nothing-similar',
+    ...open,
+  };
 }
 
 /** Of titles, in [0, 1]. One that stands in the other, or is its main title, is worth a look. */

@@ -33,12 +33,13 @@ describe('identifiers of PubMed, ACL, Semantic Scholar and OpenReview', () => {
     ['list.txt', ''],
     ['list.md', '- '],
   ])('are not "found" when no source knows them, in %s', async (name, bullet) => {
-    const { papers, missing } = await (await mockHosts([])).ingest(
+    const { papers, missing, log } = await (await mockHosts([])).ingest(
       cases.map(([line]) => bullet + line),
       { name },
     );
     expect(papers).toEqual(cases.map(() => undefined));
     expect(missing).toEqual([]);
+    expect(log.filter(({ target }) => /search|bibliographic/.test(target)).map(({ target }) => target)).toEqual([]);
   });
 
   it('take one request for a file of PMIDs', async () => {
