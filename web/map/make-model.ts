@@ -158,7 +158,7 @@ function treeScene(
     height: size.height,
     marginTop: axisHeight + 6,
     marginSide: 16,
-    leastRow: 18,
+    leastRow: 17,
     greatestRow: 27,
   });
 }
