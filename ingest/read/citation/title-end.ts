@@ -47,6 +47,10 @@ const fewestLetters = 3;
 
 /** @param text what stands behind the authors */
 export function titleAndVenue(text: string): TitleAndVenue {
+  // "Title. Subtitle, in: Journal": this style marks the end, so a full stop before it is part of the title.
+  const marked = /^[^\d]{3,250}?(?=, in: )/.exec(text)?.[0];
+  if (marked !== undefined)
+    return { title: bareTitle(marked), venue: venueIn(text.slice(marked.length)), end: marked.length };
   const first = firstSentenceEnd(text);
   // "Gender disparities in science? Dropout, productivity and success. Scientometrics": a title of two sentences.
   const subtitle = firstSentenceEnd(text, first.at + 6);

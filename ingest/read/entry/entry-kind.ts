@@ -2,7 +2,7 @@
  * What an entry is, judged from its text alone, with the reason. A first judgement: the resolver may raise an entry to a
  * paper when the paper is found.
  */
-import type { EntryKind, EntryLink } from '../../../graph/model/reading-list.ts';
+import { type EntryKind, type EntryLink, scholarlyKinds } from '../../../graph/model/reading-list.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import { linkLabel } from '../links/link-label.ts';
 import { parseLinkUrl } from '../links/link-url.ts';
@@ -23,6 +23,10 @@ export interface KindEvidence {
   readonly bibliographic: boolean;
   /** A line without links that reads like a title. */
   readonly isTitle?: boolean;
+  /** Its text shows a venue and a year. */
+  readonly isPublished?: boolean;
+  /** It follows the pattern in which the list writes its papers. */
+  readonly isAmongPapers?: boolean;
 }
 
 export interface KindJudgement {
@@ -44,9 +48,12 @@ interface Facts extends KindEvidence {
 
 type Rule = (facts: Facts) => KindJudgement | null;
 
+const amongPapers: KindJudgement = { kind: 'paper', reason: 'written like the papers of the list' };
+
 /** In order of precedence: the first rule that speaks decides. */
 const rules: readonly Rule[] = [
   thesis,
+  (facts) => (isIdentified(facts) ? (survey(facts) ?? report(facts) ?? scholarly(facts)) : null),
   video,
   curatedList,
   ({ section, heading }) => (section === 'other' ? { kind: 'other', reason: `section ${heading}` } : null),
@@ -61,7 +68,16 @@ const rules: readonly Rule[] = [
   ({ site, host }) =>
     site === 'book' || site === 'course' || site === 'talk' ? { kind: site, reason: `host ${host}` } : null,
   labeledPaper,
+  ({ bibliographic, isAmongPapers, section }) =>
+    bibliographic && isAmongPapers && section !== 'blog' ? amongPapers : null,
   blog,
+  ({ isAmongPapers, section, site, path, primary, title }) =>
+    isAmongPapers &&
+    section !== 'tool' &&
+    !/\b20\d\d\b/.test(title) &&
+    (site !== 'code' || path.includes('/blob/') || !primary?.text.includes(title))
+      ? amongPapers
+      : null,
   code,
   ({ bibliographic }) => (bibliographic ? { kind: 'paper', reason: 'authors or year in the text' } : null),
   projectPage,
@@ -82,17 +98,25 @@ export function entryKind(evidence: KindEvidence): KindJudgement {
 
 function gather(evidence: KindEvidence): Facts {
   const links = evidence.mention?.links ?? [];
+  const title = evidence.mention?.title ?? '';
   const primary =
-    links.find(({ role, text }) => linkLabel(text) === null && role !== 'code') ??
+    links.find(({ text }) => title !== '' && text.includes(title)) ??
     links.find(({ role }) => role === 'paper' || role === 'pdf') ??
     links[0] ??
     evidence.links[0] ??
     null;
   const url = parseLinkUrl(primary?.url ?? '');
-  const section = sectionKind(evidence.headings);
+  const promised = sectionKind(evidence.headings);
+  // "Video Prediction" and "Tool Use" are subjects when papers are listed under them.
+  const isPaper =
+    evidence.isAmongPapers && (evidence.isPublished || links.some(({ role }) => role === 'paper' || role === 'pdf'));
+  const section =
+    isPaper && promised !== null && !scholarlyKinds.has(promised.kind) && promised.heading.includes(' ')
+      ? null
+      : promised;
   return {
     ...evidence,
-    title: evidence.mention?.title ?? '',
+    title,
     primary,
     site: primary === null ? null : siteKind(primary.url),
     host: url.host === '' ? 'of the list itself' : url.host,
@@ -100,6 +124,10 @@ function gather(evidence: KindEvidence): Facts {
     section: section?.kind ?? null,
     heading: section?.heading ?? '',
   };
+}
+
+function isIdentified({ mention }: Pick<Facts, 'mention'>): boolean {
+  return mention !== null && Object.keys(mention.identifiers).length > 0;
 }
 
 function thesis({ title, prose, path, section, heading }: Facts): KindJudgement | null {
@@ -134,7 +162,8 @@ function venue({ title, site, section, heading, host, bibliographic, primary }: 
 }
 
 function survey({ title, site, section, heading }: Facts): KindJudgement | null {
-  if (section === 'survey') return { kind: 'survey', reason: `section ${heading}` };
+  if (section === 'survey' && title !== '' && site !== 'blog' && site !== 'code')
+    return { kind: 'survey', reason: `section ${heading}` };
   const published = site === 'scholarly' || site === 'document';
   return published && /\bsurvey(?:ing)?\b/i.test(title) ? { kind: 'survey', reason: 'survey in the title' } : null;
 }
@@ -152,7 +181,7 @@ function report({ title, prose, path, site, section, heading }: Facts): KindJudg
 
 /** A publisher, a preprint server or an identifier; in a section of books a book. */
 function scholarly({ mention, primary, site, host, section, heading }: Facts): KindJudgement | null {
-  const identified = mention !== null && Object.keys(mention.identifiers).length > 0;
+  const identified = isIdentified({ mention });
   if (site !== 'scholarly' && !identified && !(site === 'book' && section !== 'paper')) return null;
   if (section === 'book') return { kind: 'book', reason: `section ${heading}` };
   if (site === 'book') return { kind: 'book', reason: `host ${host}` };

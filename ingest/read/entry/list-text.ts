@@ -24,27 +24,6 @@ const signatures: readonly (readonly [prefix: string, what: string])[] = [
   ['\u007fELF', 'a program'],
 ];
 
-/**
- * UTF-8 (or UTF-16 with a byte order mark) as text, without the mark.
- * @throws StemmaError `bad-input` for a binary file or another encoding, `too-large` beyond four bytes a character.
- */
-export function decodeListBytes(bytes: Uint8Array, name: string): string {
-  if (bytes.length > longestList * 4) throw tooLarge(name, bytes.length, 'bytes');
-  const head = String.fromCharCode(...bytes.subarray(0, 16));
-  const known = signatures.find(([prefix]) => head.startsWith(prefix));
-  if (known !== undefined) throw notText(name, `it is ${known[1]}`);
-  const utf16 = head.startsWith('\u00ff\u00fe') ? 'utf-16le' : head.startsWith('\u00fe\u00ff') ? 'utf-16be' : null;
-  try {
-    return new TextDecoder(utf16 ?? 'utf-8', { fatal: true }).decode(bytes);
-  } catch (error) {
-    if (bytes.includes(0)) throw notText(name, 'it contains NUL bytes, so it is a binary file');
-    throw new StemmaError('bad-input', `${name} is not valid UTF-8 text`, {
-      hint: 'Save the list as UTF-8 and try again.',
-      cause: error,
-    });
-  }
-}
-
 /** @param head the first characters, or the first bytes as Latin-1 */
 export function refuseBinary(head: string, name: string): void {
   const known = signatures.find(([prefix]) => head.startsWith(prefix));
@@ -63,7 +42,28 @@ export function checkListText(text: string, name: string, limit: number): string
   if (replacementShare(text) > 0.01) throw notText(name, 'it is not valid UTF-8');
   const clean = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   refuseAbsurdNesting(clean, name);
+  refuseDenseMarkup(clean, name, maxMarksInLine);
   return clean;
+}
+
+/** Signs that may open a tag, a link or emphasis. The parsers keep about a kilobyte for each; real lists have one in 25 characters. */
+const maxMarks = 200_000;
+const maxMarksInLine = 20_000;
+
+/** @throws StemmaError `too-large` before a parser spends time and memory on the text */
+export function refuseDenseMarkup(text: string, name: string, maxInLine = maxMarks): void {
+  let [line, inLine, inAll] = [1, 0, 0];
+  for (const [sign] of text.matchAll(/[<[*`\n]/g)) {
+    if (sign === '\n') [line, inLine] = [line + 1, 0];
+    else if (++inAll > maxMarks || ++inLine > maxInLine) {
+      const [limit, unit] = inAll > maxMarks ? [maxMarks, 'list'] : [maxInLine, 'line'];
+      throw new StemmaError(
+        'too-large',
+        `${name}, line ${line}: a ${unit} may have at most ${limit.toLocaleString('en')} markup signs (< [ * \`).`,
+        { hint: `Split the ${unit}.` },
+      );
+    }
+  }
 }
 
 function refuseAbsurdNesting(text: string, name: string): void {

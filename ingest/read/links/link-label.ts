@@ -12,7 +12,7 @@ const rules: readonly LabelRule[] = [
   {
     role: 'talk',
     words:
-      /^(?:.*\b)?(?:video|videos|talk|talks|slides?|lecture|recording|presentation|screencast|podcast|playlist|youtube|keynote|deck)s?$/i,
+      /^(?:\S+[ -]){0,2}(?<!\b(?:from|in|for|of|to|on) (?:\S+ )?)(?:video|videos|talk|talks|slides?|lecture|recording|presentation|screencast|podcast|playlist|youtube|keynote|deck)s?$/i,
   },
   { role: 'talk', words: /^(?:视频|课件|演讲|幻灯片)$/ },
   {
@@ -28,7 +28,7 @@ const rules: readonly LabelRule[] = [
   {
     role: 'paper',
     words:
-      /^(?:the )?(?:original |extended |full |short |conference |journal |research |technical |free )?(?:paper|papers|doi|arxiv|acm|ieee|springer|article|publication|report|tech(?:nical)? report|thesis|extended version|journal|abstract|usenix)$/i,
+      /^(?:the )?(?:original |extended |full |short |conference |journal |research |technical |free )?(?:paper|papers|doi|arxiv|biorxiv|openreview|pubmed|pmc|acl|anthology|abs|acm|ieee|springer|article|publication|report|tech(?:nical)? report|thesis|extended version|journal|abstract|usenix)$/i,
   },
   { role: 'paper', words: /^(?:论文|原文|英文版|中文版|译文|中文翻译)$/ },
   { role: 'book', words: /^(?:book|ebook|e-book|free book)$/i },
@@ -41,7 +41,7 @@ const rules: readonly LabelRule[] = [
   {
     role: 'other',
     words:
-      /^(?:here|this|link|links?|download|free|dataset|data|bib|bibtex|bib file|cite|poster|supplement|appendix|errata|amazon link|url|\d+|\p{Emoji}|)$/iu,
+      /^(?:here|this|link|links?|download|free|dataset|data|bib|bibtex|bib file|cite|poster|supp(?:lement(?:ary|al)?)?|citation|dblp|scholar|链接|appendix|errata|amazon link|url|\d+|\p{Emoji}|)$/iu,
   },
 ];
 
@@ -54,5 +54,19 @@ export function linkLabel(anchorText: string): LinkRole | null {
     .trim();
   if (!/[\p{L}\p{N}]/u.test(words)) return 'other';
   if (words.split(' ').length > most) return null;
+  // "Original Paper Link", "Project+Code": labels put together.
+  const parts = words
+    .split(/[ +/&]+/)
+    .filter((word) => !qualifier.test(word))
+    .map(roleOf);
+  const isCompound = parts.length > 0 && !parts.includes(null);
+  // "Multivariate Network Visualization" is a title.
+  if (!isCompound && /^\p{Lu}\S*(?: \p{Lu}\S*){2,}$/u.test(anchorText)) return null;
+  return roleOf(words) ?? (isCompound ? (parts.findLast((role) => role !== 'other') ?? 'other') : null);
+}
+
+const qualifier = /^(?:an?|the|and|to|original|(?:un)?official|extended|full|version|page|material)$/i;
+
+function roleOf(words: string): LinkRole | null {
   return rules.find((rule) => rule.words.test(words))?.role ?? null;
 }

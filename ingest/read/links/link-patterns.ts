@@ -24,7 +24,15 @@ export interface LinkPattern {
   readonly read: (url: LinkUrl) => Found | null;
 }
 
-const arxivHosts = ['arxiv.org', 'xxx.lanl.gov', 'alphaxiv.org', 'ar5iv.org', 'ar5iv.labs.arxiv.org', '128.84.21.199'];
+const arxivHosts = [
+  'arxiv.org',
+  'xxx.lanl.gov',
+  'alphaxiv.org',
+  'arxiv-vanity.com',
+  'ar5iv.org',
+  'ar5iv.labs.arxiv.org',
+  '128.84.21.199',
+];
 
 export const linkPatterns: readonly LinkPattern[] = [
   // CiteSeerX numbers its copies `10.1.1.…`: no DOI, and no hint either.
@@ -65,7 +73,8 @@ function readArxiv(path: string): Found | null {
     path
       .replace(/^\//, '')
       .replace(/\/+$/, '')
-      .replace(/^(?:abs|pdf|html|ps|format)\//, '')
+      .replace(/^(?:abs|pdf|html|ps|format|papers?|overview|ftp\/arxiv\/papers\/\d{4})\//, '')
+      .replace(/^(\d{4}\.\d{4,5})\D.*$/s, '$1')
       .trim(),
   );
   return id === null ? null : { identifiers: { arxiv: id } };
@@ -202,7 +211,7 @@ function withoutPublisherTail(doi: string): string {
   for (let before = ''; before !== cut; ) {
     before = cut;
     cut = cut.replace(
-      /(?:\/(?:full|fulltext|abstract|abs|pdf|epdf|pdfdirect|meta|html|epub|references|summary)|\.pdf|\.full|\.html|\/)$/,
+      /(?:\/(?:full|fulltext|abstract|abs|pdf|epdf|pdfdirect|meta|html|epub|references|summary)|\.pdf|\.full|\.short|\.abstract|https?:.*|\.html|\/)$/,
       '',
     );
   }

@@ -28,8 +28,8 @@ const rolesOfSites: Readonly<Partial<Record<SiteKind, LinkRole>>> = {
  */
 export function linkRole(link: string, anchorText: string, context: LinkContext = {}): LinkRole {
   if (!isReadable(link)) return 'other';
-  const label = linkLabel(anchorText) ?? labelBefore(context.before);
   const site = siteKind(link);
+  const label = linkLabel(anchorText) ?? (site === 'scholarly' ? null : labelBefore(context.before));
   if (site === 'video') return 'talk';
   if (label !== null && label !== 'paper' && label !== 'pdf' && label !== 'other') return label;
   if (isDocument(link) && site !== 'talk' && site !== 'book') return 'pdf';

@@ -15,6 +15,7 @@ export interface LinkUrl {
 
 const archived =
   /^https?:\/\/(?:web\.archive\.org\/web|archive\.today|archive\.ph|archive\.is)\/(?:\d+[a-z_]*\/)?(.+)$/i;
+const proxied = /^https?:\/\/[^/]+\/(?:login\?url=)?(https?:\/\/.+)$/i;
 // Archives and bad copying leave `http:/host` with one slash.
 const oneSlash = /^(https?:)\/(?!\/)/i;
 const nestedArchives = 3;
@@ -24,7 +25,12 @@ const longestLink = 10_000;
 
 /** Reads any link text, absolute or relative; never throws. */
 export function parseLinkUrl(link: string): LinkUrl {
-  const written = unwrapArchive(link.trim());
+  const written = unwrapArchive(
+    link
+      .trim()
+      .replace(/%E2%80%8[B-F]|%C2%AD|%EF%BB%BF|\p{Cf}/giu, '')
+      .replace(/^\((https?:.*)\)$/, '$1'),
+  );
   const url = parseAbsolute(written);
   if (url === null) return relativeLink(written);
   url.hash = '';
@@ -63,7 +69,7 @@ export function hostIs(host: string, name: string): boolean {
 function unwrapArchive(link: string): string {
   let unwrapped = link;
   for (let layer = 0; layer < nestedArchives; layer++) {
-    const inner = archived.exec(unwrapped)?.[1];
+    const inner = (archived.exec(unwrapped) ?? proxied.exec(unwrapped))?.[1];
     if (inner === undefined) break;
     unwrapped = /^https?:/i.test(inner) ? inner.replace(oneSlash, '$1//') : `http://${inner}`;
   }

@@ -4,7 +4,8 @@
  */
 import type { Nodes, Root, Table } from 'mdast';
 import { visit } from 'unist-util-visit';
-import { readContent, textOf } from './item-content.ts';
+import { linksOf, textOf } from '../pattern/content.ts';
+import { readContent } from './item-content.ts';
 import { markupParsers } from './markup-parsers.ts';
 
 const hasEntries = /<(?:li|tr|dt|h[1-6])[\s>]/i;
@@ -39,6 +40,6 @@ function asMarkdown(html: string, linesBefore: number): Root['children'] {
 /** A table without `<th>` gets an empty head, though its first row may name the columns. */
 function dropEmptyHead(table: Table): void {
   const [head, first] = table.children.map((row) => readContent(row.children, new Map()));
-  const isEmpty = head !== undefined && textOf(head.runs) === '';
-  if (isEmpty && first?.links.length === 0) table.children.shift();
+  const isEmpty = head !== undefined && textOf(head) === '';
+  if (isEmpty && first !== undefined && linksOf(first).length === 0) table.children.shift();
 }

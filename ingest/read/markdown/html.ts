@@ -1,14 +1,16 @@
 /**
  * Reads a page of links as the Markdown list that it amounts to, so that a page and a README of the same list give the same
- * entries: list items, rows of tables and definitions; paragraphs only where there is none of these. Navigation, headers and
+ * entries. Navigation, headers and
  * footers are left out.
  */
 import type { Element, ElementContent, Nodes as HtmlNodes, Root as HtmlRoot } from 'hast';
-import type { ListItem, Nodes, Paragraph, Root } from 'mdast';
+import type { ListItem, Nodes, Root } from 'mdast';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
+import { refuseDenseMarkup } from '../entry/list-text.ts';
 import type { ReadListResult } from '../entry/read-item.ts';
+import { cellEnd } from './item-content.ts';
 import { readMarkdownTree } from './markdown.ts';
 import { markupParsers } from './markup-parsers.ts';
 
@@ -27,12 +29,13 @@ const invisible = '\u200B';
  */
 export function readHtmlList(html: string, options: { readonly name: string }): ReadListResult {
   const { name } = options;
-  const { title, tree } = toTree(checkBibliographyText(html, name), name);
+  const source = checkBibliographyText(html, name);
+  refuseDenseMarkup(source, name);
+  const { title, tree } = toTree(source, name);
   for (const node of nodesOf(tree)) if (node.type === 'heading') node.depth = Math.min(node.depth + 1, 6) as 2;
-  const paragraphs = tree.children.filter((node) => node.type === 'paragraph' && hasLink(node)) as Paragraph[];
   const isListed = nodesOf(tree).some((node) => node.type === 'listItem' && hasLink(node));
-  const list = readMarkdownTree(() => (isListed ? tree : withItems(tree)), name);
-  return { ...list, title: title || titleOfName(name), warnings: warningsOf(list, isListed ? paragraphs : [], name) };
+  const list = readMarkdownTree(() => (isListed ? tree : withItems(tree)), name, source);
+  return { ...list, title: title || titleOfName(name) };
 }
 
 function toTree(html: string, name: string): { readonly title: string; readonly tree: Root } {
@@ -45,18 +48,6 @@ function toTree(html: string, name: string): { readonly title: string; readonly 
     if (!(error instanceof RangeError)) throw error;
     throw new StemmaError('bad-input', `${name} is nested too deeply to be read`, { cause: error });
   }
-}
-
-function warningsOf({ items }: ReadListResult, outside: readonly Paragraph[], name: string): string[] {
-  const line = outside[0]?.position?.start.line ?? 1;
-  return [
-    ...(items.length === 0 ? [`${name}: no list items or paragraphs with links found.`] : []),
-    ...(outside.length === 0
-      ? []
-      : [
-          `${name}: ${outside.length} paragraph(s) with links outside of lists and tables (line ${line}, …) are not read as entries.`,
-        ]),
-  ];
 }
 
 /** The page's own words: without navigation, with tables and definitions as lists. */
@@ -99,7 +90,7 @@ function rowsOf(table: Element): Element[] {
     return [
       asItem(
         row,
-        filled.flatMap((cell, at) => (at === 0 ? cell.children : [text(', '), ...cell.children])),
+        filled.flatMap((cell, at) => (at === 0 ? cell.children : [text(`,${cellEnd} `), ...cell.children])),
       ),
     ];
   });
@@ -151,7 +142,7 @@ function withItems(tree: Root): Root {
   const children = tree.children.flatMap((node): Root['children'] => {
     if (node.type !== 'paragraph') return [node];
     const item: ListItem = { type: 'listItem', children: [node], position: node.position };
-    return hasLink(node) ? [{ type: 'list', children: [item], position: node.position }] : [];
+    return hasLink(node) ? [{ type: 'list', children: [item], position: node.position }] : [node];
   });
   return { ...tree, children };
 }

@@ -1,22 +1,23 @@
 /**
- * Reads a reading list in Markdown through its syntax tree (unified, remark with GitHub's extensions): headings become
- * sections, list items become entries. An *entry* is a list item that has text beyond a link to a place on the same page;
- * items of a table of contents, badges and images are none. Nested items are entries of their own.
+ * Reads a reading list in Markdown through its syntax tree (remark with GitHub's extensions). The walk collects the blocks
+ * that may name papers: list items, table rows, paragraphs and headings. `../pattern` finds the papers in them.
  */
-import type { List, ListItem, Nodes, Root, Table, TableRow, Text } from 'mdast';
+import type { Heading, List, ListItem, Nodes, Root, Table } from 'mdast';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { titleOfName } from '../entry/bibliographic-item.ts';
 import { checkListText, longestList } from '../entry/list-text.ts';
 import type { ReadListResult, SectionHeading, SkippedItem } from '../entry/read-item.ts';
-import { finishItems, type ItemDraft } from './finish-items.ts';
+import { linksOf, textOf } from '../pattern/content.ts';
+import { readEntries } from '../pattern/entries.ts';
+import type { Block } from '../pattern/records.ts';
 import { readHtmlIn } from './html-in-markdown.ts';
-import { type Definitions, type ItemContent, readContent, textOf } from './item-content.ts';
+import { cellEnd, type Definitions, readContent } from './item-content.ts';
 import { markupParsers } from './markup-parsers.ts';
 import { isPaperTable, skipReason, tableOfContents } from './table-of-contents.ts';
 import { readingWarnings } from './warnings.ts';
 
 /**
- * @param text the file's text; see `decodeListBytes` for bytes
+ * @param text the file's text
  * @param options.name file name or URL for messages, and the title of a list without a first-level heading
  * @param options.limit most characters accepted
  * @throws StemmaError `bad-input` for what is no text or is nested absurdly deep, `too-large` beyond the limit
@@ -27,13 +28,13 @@ export function readMarkdownList(
 ): ReadListResult {
   const { name, limit = longestList } = options;
   const clean = checkListText(text, name, limit);
-  return readMarkdownTree(() => readHtmlIn(markupParsers().markdown.parse(clean), clean), name);
+  return readMarkdownTree(() => readHtmlIn(markupParsers().markdown.parse(clean), clean), name, clean);
 }
 
-/** The same from a syntax tree, whatever it is made of. */
-export function readMarkdownTree(makeTree: () => Root, name: string): ReadListResult {
+/** The same from a syntax tree, whatever `source` it is made of. */
+export function readMarkdownTree(makeTree: () => Root, name: string, source: string): ReadListResult {
   try {
-    return new MarkdownWalk(makeTree(), name).result();
+    return new MarkdownWalk(makeTree(), name).result(source);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new StemmaError('bad-input', `${name} is nested too deeply to be read`, {
@@ -50,7 +51,7 @@ class MarkdownWalk {
   readonly #title: string;
   /** Whether the first first-level heading is the document's title and so no section. */
   readonly #titleLine: number;
-  readonly #drafts: ItemDraft[] = [];
+  readonly #blocks: Block[] = [];
   readonly #sections: SectionHeading[] = [];
   readonly #skipped: SkippedItem[] = [];
   #headings: { readonly depth: number; readonly text: string }[] = [];
@@ -60,116 +61,113 @@ class MarkdownWalk {
     this.#definitions = collectDefinitions(root);
     const tops = root.children.filter((node) => node.type === 'heading' && node.depth === 1);
     const top = tops[0];
-    const text = top === undefined ? '' : textOf(readContent([top], this.#definitions).runs);
+    const text = top === undefined ? '' : textOf(readContent([top], this.#definitions));
     this.#title = text === '' ? titleOfName(name) : text;
     this.#titleLine = tops.length === 1 && text !== '' ? lineOf(top!) : 0;
   }
 
-  result(): ReadListResult {
+  result(source: string): ReadListResult {
     this.#walk(this.#root.children, null, null);
+    const items = readEntries(this.#blocks, this.#title);
+    const entryLines = new Set(items.map(({ line, text }) => `${line} ${text}`));
     return {
       title: this.#title,
-      items: finishItems(this.#drafts, this.#title),
-      sections: this.#sections,
+      items,
+      sections: this.#sections.filter(({ line, path }) => !entryLines.has(`${line} ${path.at(-1)}`)),
       skipped: this.#skipped,
-      warnings: readingWarnings(this.#root, this.#drafts, this.#skipped),
+      warnings: readingWarnings(source, this.#blocks, items, this.#skipped),
     };
   }
 
-  #walk(nodes: readonly Nodes[], parent: ItemDraft | null, label: string | null): void {
+  /** @param isInItem the text of these nodes is already that of a list item */
+  #walk(nodes: readonly Nodes[], parent: Block | null, caption: string | null, isInItem = false): void {
     nodes.forEach((node, index) => {
-      if (node.type === 'heading' && lineOf(node) !== this.#titleLine) this.#enterSection(node);
-      else if (node.type === 'list') {
-        this.#readList(node, parent, captionBefore(nodes, index, this.#definitions) ?? label);
-        this.#takeExplanation(node, nodes[index + 1], nodes[index + 2]);
-      } else if (node.type === 'table' && isPaperTable(node)) this.#readTable(node, parent, label);
-      else if ('children' in node && node.type !== 'heading') this.#walk(node.children, parent, label);
+      if (node.type === 'heading') this.#readHeading(node, isInItem);
+      else if (node.type === 'list')
+        this.#readList(node, parent, captionOf(nodes[index - 1], this.#definitions) ?? caption);
+      else if (node.type === 'table') this.#readTable(node, parent, caption);
+      else if (node.type === 'paragraph' || node.type === 'html') {
+        if (!isInItem) this.#add(node, [node], { type: 'paragraph', isListed: false, parent, caption });
+      } else if ('children' in node) this.#walk(node.children, parent, caption, isInItem);
     });
   }
 
-  #enterSection(heading: Extract<Nodes, { type: 'heading' }>): void {
-    const text = textOf(readContent([heading], this.#definitions).runs);
+  #readHeading(heading: Heading, isInItem: boolean): void {
+    if (lineOf(heading) === this.#titleLine) return;
+    const text = textOf(readContent([heading], this.#definitions));
     this.#headings = this.#headings.filter(({ depth }) => depth < heading.depth);
     if (text === '') return;
+    if (!isInItem) this.#add(heading, [heading], { type: 'heading', isListed: false, parent: null, caption: null });
     this.#headings.push({ depth: heading.depth, text });
     this.#sections.push({ path: this.#headings.map((each) => each.text), line: lineOf(heading) });
   }
 
-  #readList(list: List, parent: ItemDraft | null, label: string | null): void {
+  #readList(list: List, parent: Block | null, caption: string | null): void {
     if (tableOfContents(list, this.#definitions)) {
       for (const item of list.children) this.#skip(item, 'table of contents');
       return;
     }
-    for (const item of list.children) this.#readItem(item, parent, label);
+    for (const item of list.children) this.#readItem(item, parent, caption);
   }
 
-  /** Each row of a table of papers is an entry, its cells parted by commas. */
-  #readTable(table: Table, parent: ItemDraft | null, label: string | null): void {
-    for (const row of table.children.slice(1)) {
-      const cells = row.children.filter(({ children }) => children.length > 0);
-      const parted = cells.flatMap((cell, at) => (at === 0 ? cell.children : [comma, ...cell.children]));
-      const content = readContent(parted, this.#definitions);
-      const reason = skipReason(content);
-      if (reason === null) this.#drafts.push(this.#draft(row, content, parent, label));
-      else this.#skipped.push({ line: lineOf(row), text: textOf(content.runs), reason });
-    }
+  #readTable(table: Table, parent: Block | null, caption: string | null): void {
+    const columns = (table.children[0]?.children ?? []).map((cell) => textOf(readContent([cell], this.#definitions)));
+    const isOfPapers = isPaperTable(table);
+    table.children.forEach((row, index) => {
+      const first = row.children.findIndex(({ children }) => children.length > 0);
+      const cells = row.children.flatMap(({ children }, at): Nodes[] => {
+        const value = at > first && children.length > 0 ? `,${cellEnd} ` : cellEnd;
+        return at === 0 ? children : [{ type: 'text', value }, ...children];
+      });
+      // A table without a header has its first paper there.
+      this.#add(row, cells, {
+        type: 'row',
+        isListed: isOfPapers && index > 0,
+        parent,
+        caption,
+        ...(index > 0 ? { columns } : {}),
+      });
+    });
   }
 
-  #readItem(item: ListItem, parent: ItemDraft | null, label: string | null): void {
-    const content = readContent(item.children, this.#definitions);
-    const reason = skipReason(content);
-    const draft = reason === null ? this.#draft(item, content, parent, label) : null;
-    if (draft === null) this.#skipped.push({ line: lineOf(item), text: textOf(content.runs), reason: reason! });
-    else this.#drafts.push(draft);
+  #readItem(item: ListItem, parent: Block | null, caption: string | null): void {
+    const block = this.#add(item, item.children, { type: 'item', isListed: true, parent, caption });
     // A heading inside an item holds for its nested items only.
     const outer = this.#headings;
-    this.#walk(item.children, draft ?? parent, label);
+    this.#walk(item.children, block.isListed ? block : parent, caption, true);
     this.#headings = outer;
   }
 
-  #draft(item: ListItem | TableRow, content: ItemContent, parent: ItemDraft | null, label: string | null): ItemDraft {
+  /** A block without words is no entry by itself, but its badges may lead to a paper. */
+  #add(node: Nodes, inside: readonly Nodes[], place: Omit<Block, 'line' | 'section' | 'content'>): Block {
+    const content = readContent(inside, this.#definitions);
+    const reason = skipReason(content);
+    const line = lineOf(node) || (content.at(-1)?.line ?? 1);
+    if (reason !== null && place.isListed) this.#skipped.push({ line, text: textOf(content), reason });
     const section = this.#headings.map(({ text }) => text);
-    return { line: lineOf(item), section, label, parent, content, explanation: null };
+    const block = { ...place, isListed: place.isListed && reason === null, line, section, content };
+    if (reason === null || (reason !== 'table of contents' && linksOf(content).length > 0)) this.#blocks.push(block);
+    return block;
   }
 
   #skip(item: ListItem, reason: SkippedItem['reason']): void {
     this.#skipped.push({
       line: lineOf(item),
-      text: textOf(readContent(item.children, this.#definitions).runs),
+      text: textOf(readContent(item.children, this.#definitions)),
       reason,
     });
     for (const child of item.children) {
       if (child.type === 'list') for (const nested of child.children) this.#skip(nested, reason);
     }
   }
-
-  /**
-   * Some lists write each entry as a list of one item with its explanation as the paragraph after it. That paragraph is
-   * the entry's when the list goes on, or the section ends, right behind it.
-   */
-  #takeExplanation(list: List, next: Nodes | undefined, afterNext: Nodes | undefined): void {
-    const draft = this.#drafts.at(-1);
-    if (list.children.length !== 1 || next?.type !== 'paragraph' || draft === undefined || draft.line !== lineOf(list))
-      return;
-    if (afterNext !== undefined && afterNext.type !== 'list' && afterNext.type !== 'heading') return;
-    if (captionOf(next, this.#definitions) !== null) return;
-    draft.explanation = readContent([next], this.#definitions);
-  }
 }
 
-/** The line of italics or bold directly above a list, which lists use as a small heading; null when there is none. */
-function captionBefore(nodes: readonly Nodes[], index: number, definitions: Definitions): string | null {
-  const before = nodes[index - 1];
-  return before === undefined ? null : captionOf(before, definitions);
-}
-
-function captionOf(node: Nodes, definitions: Definitions): string | null {
-  if (node.type !== 'paragraph' || node.children.length !== 1) return null;
+/** The text of a paragraph that is all italics or bold, which lists use as a small heading. */
+function captionOf(node: Nodes | undefined, definitions: Definitions): string | null {
+  if (node?.type !== 'paragraph' || node.children.length !== 1) return null;
   const only = node.children[0]!;
-  return only.type === 'emphasis' || only.type === 'strong' ? textOf(readContent([only], definitions).runs) : null;
+  return only.type === 'emphasis' || only.type === 'strong' ? textOf(readContent([only], definitions)) : null;
 }
-
-const comma: Text = { type: 'text', value: ', ' };
 
 function collectDefinitions(root: Root): Map<string, string> {
   const definitions = new Map<string, string>();

@@ -1,43 +1,43 @@
-/** What a reader saw and did not turn into entries, said in sentences. */
-import type { Nodes, Root } from 'mdast';
-import type { SkippedItem } from '../entry/read-item.ts';
-import type { ItemDraft } from './finish-items.ts';
-import { isPaperTable } from './table-of-contents.ts';
+/** Says what the reader saw and did not turn into entries. */
+import type { ReadItem, SkippedItem } from '../entry/read-item.ts';
+import { lostIdentifiers } from '../entry/written-identifiers.ts';
+import { linkRole } from '../links/link-role.ts';
+import type { Block } from '../pattern/records.ts';
 
-const mostLines = 5;
+const maxLines = 10;
 
-export function readingWarnings(root: Root, drafts: readonly ItemDraft[], skipped: readonly SkippedItem[]): string[] {
-  const tableRows: number[] = [];
-  let links = 0;
-  const pending: Nodes[] = [root];
-  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
-    const line = node.position?.start.line ?? 0;
-    if (node.type === 'link' || node.type === 'linkReference') links++;
-    // The head of a table is its first row.
-    if (node.type === 'table' && !isPaperTable(node))
-      for (const row of node.children.slice(1)) tableRows.push(row.position?.start.line ?? line);
-    if ('children' in node) for (let at = node.children.length - 1; at >= 0; at--) pending.push(node.children[at]!);
-  }
-  const warnings: string[] = [];
-  if (tableRows.length > 0)
-    warnings.push(`${counted(tableRows.length, 'row')} of tables ${where(tableRows)}: tables are not read as entries.`);
-  if (drafts.length === 0) warnings.push(noEntries(links, skipped.length));
-  return warnings;
+/** @param text the source of the blocks */
+export function readingWarnings(
+  text: string,
+  blocks: readonly Block[],
+  items: readonly ReadItem[],
+  skipped: readonly SkippedItem[],
+): string[] {
+  return [
+    ...(items.length === 0 ? [noEntries(skipped.length)] : []),
+    ...lostIdentifiers(text, items),
+    ...unreadLinks(blocks, items),
+  ];
 }
 
-function noEntries(links: number, skipped: number): string {
-  if (skipped > 0)
-    return `No entries: ${counted(skipped, 'list item')}, none with text of its own (table of contents, images).`;
-  if (links > 0) return `No entries: the text has ${counted(links, 'link')} but no list items ("- [Title](address)").`;
-  return 'No entries: the text has no list items.';
+function noEntries(skipped: number): string {
+  if (skipped === 0)
+    return 'No entries: the text has no list items, and no paragraph, heading or table row names a paper.';
+  return 'No entries: no list item has text of its own (table of contents, images).';
 }
 
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}
-
-function where(lines: readonly number[]): string {
-  const distinct = [...new Set(lines)];
-  const shown = distinct.slice(0, mostLines).join(', ');
-  return `(line ${shown}${distinct.length > mostLines ? ', …' : ''})`;
+function unreadLinks(blocks: readonly Block[], items: readonly ReadItem[]): string[] {
+  const read = new Set(
+    items.flatMap((item) => [item, ...item.mentions].flatMap(({ links }) => links.map(({ url }) => url))),
+  );
+  const unread = blocks
+    .flatMap(({ content }) => content)
+    .filter(({ link }) => link !== null && !read.has(link.url) && /^(?:paper|pdf)$/.test(linkRole(link.url, '')));
+  const lines = [...new Set(unread.map(({ line }) => line))];
+  if (lines.length === 0) return [];
+  const much = lines.length > 2 && lines.length > items.length / 4 ? 'Much of the file was not read. ' : '';
+  const more = lines.length > maxLines ? ` and ${lines.length - maxLines} more` : '';
+  return [
+    `${much}Links to papers without a title or an identifier were left out: line ${lines.slice(0, maxLines).join(', ')}${more}.`,
+  ];
 }

@@ -9,8 +9,10 @@ import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } f
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import { entryKind } from '../entry/entry-kind.ts';
 import type { CitationReading, ReadItem, ReadListResult, SectionHeading } from '../entry/read-item.ts';
+import { identifiersOfKey, lostIdentifiers } from '../entry/written-identifiers.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import { linkRole } from '../links/link-role.ts';
+import { withAllIdentifiers, withListPattern } from './text-records.ts';
 
 interface TextLine {
   /** From 1. */
@@ -34,7 +36,8 @@ const mostLinesEach = 5;
  * @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies
  */
 export function readPlainTextList(text: string, options: { readonly name: string }): ReadListResult {
-  const lines = joinWrapped(checkBibliographyText(text, options.name).split('\n'));
+  const source = checkBibliographyText(text, options.name);
+  const lines = joinWrapped(source.split('\n'));
   const sections: SectionHeading[] = [];
   const sectionOf: (readonly string[])[] = [];
   const entries: BibliographicEntry[] = [];
@@ -52,8 +55,15 @@ export function readPlainTextList(text: string, options: { readonly name: string
     }
   });
   if (entries.length === 0) warnings.push(`${options.name}: no lines with text found.`);
-  const items = bibliographicItems(entries).map((item, at): ReadItem => ({ ...item, section: sectionOf[at]! }));
-  return { title: titleOfName(options.name), items, sections, skipped: [], warnings: shortened(warnings) };
+  const placed = bibliographicItems(entries).map((item, at): ReadItem => ({ ...item, section: sectionOf[at]! }));
+  const items = withListPattern(placed.map(withAllIdentifiers));
+  return {
+    title: titleOfName(options.name),
+    items,
+    sections,
+    skipped: [],
+    warnings: [...lostIdentifiers(source, items), ...shortened(warnings)],
+  };
 }
 
 /** "# Consensus", "Consensus:", or a line with a rule under it. */
@@ -101,7 +111,7 @@ export function readTextLine(line: number, written: string): BibliographicEntry 
     isIdentifier(text) || parseArxivId(text) !== null || /^(?:W?\d+|[a-z0-9]+:\S+)$/i.test(text)
       ? parsePaperIdentifier(text)
       : null;
-  const identified = url === undefined ? identifiersOf(key) : linkIdentifiers(url).identifiers;
+  const identified = url === undefined ? identifiersOfKey(key) : linkIdentifiers(url).identifiers;
   if (url !== undefined || key !== null) {
     const { kind, kindReason } = addressKind(url, identified);
     const urls = url === undefined ? [] : [url];
@@ -142,11 +152,6 @@ function nothing(line: number, text: string): BibliographicEntry {
     urls: [],
     prose: null,
   };
-}
-
-function identifiersOf(key: string | null): Identifiers {
-  const colon = key?.indexOf(':') ?? -1;
-  return key === null || key.startsWith('title:') ? {} : { [key.slice(0, colon)]: key.slice(colon + 1) };
 }
 
 function addressKind(

@@ -3,6 +3,7 @@ import { bibliographicItems } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { ReadItem } from '../entry/read-item.ts';
 import { readTextLine } from './plain-text.ts';
+import { withAllIdentifiers } from './text-records.ts';
 
 /**
  * @param name file name, for messages
@@ -13,5 +14,5 @@ export function readReferenceLines(text: string, name: string): ReadItem[] {
   const lines = checkBibliographyText(text, name).split('\n');
   return bibliographicItems(
     lines.flatMap((written, at) => (written.trim() === '' ? [] : [readTextLine(at + 1, written)])),
-  );
+  ).map(withAllIdentifiers);
 }

@@ -43,7 +43,7 @@ describe('a page of links', () => {
   });
 
   it('says which links it did not take', () => {
-    expect(warnings.join()).toMatch(/1 paragraph\(s\) with links.*line 14/);
+    expect(warnings.join()).toMatch(/Links to papers .* left out: line 14/);
   });
 
   it('takes paragraphs when there are no lists', () => {

@@ -181,14 +181,15 @@ it('labels are told by their place, whatever they say', () => {
   ]);
 });
 
-it('rows of a table are entries when its head names a column of papers', () => {
+it('rows of a table are entries when they name papers, whatever its header says', () => {
   const rows =
     '| [BERT](https://arxiv.org/abs/1810.04805) | Devlin et al. | 2018 |\n| Attention Is All You Need | Vaswani et al. | 2017 |';
   expect(papers(`| Title | Authors | Year |\n|---|---|---|\n${rows}`)).toEqual([
     ['BERT', ['Devlin'], 2018],
     ['Attention Is All You Need', ['Vaswani'], 2017],
   ]);
-  expect(papers(`| System | Authors | Year |\n|---|---|---|\n${rows}`)).toEqual([]);
+  expect(papers(`| System | Authors | Year |\n|---|---|---|\n${rows}`)).toHaveLength(2);
+  expect(papers('| System | Language |\n|---|---|\n| [etcd](https://etcd.io) | Go |')).toEqual([]);
 });
 
 it('a citation without a title keeps authors, journal, volume and page', () => {

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isStemmaError } from '../../../../graph/model/errors.ts';
-import { decodeListBytes } from '../../../../ingest/read/entry/list-text.ts';
 import type { ReadItem } from '../../../../ingest/read/entry/read-item.ts';
 import { readMarkdownList } from '../../../../ingest/read/markdown/markdown.ts';
 
@@ -205,22 +204,23 @@ describe('what is an entry', () => {
     ]);
   });
 
-  it('rows of tables are counted in warnings', () => {
-    expect(forms.warnings).toEqual(['2 rows of tables (line 66, 67): tables are not read as entries.']);
+  it('rows that link to papers are entries, whatever the header says', () => {
+    expect(entry('In a table')).toMatchObject({ line: 66, mentions: [{ title: 'In a table', year: 2001 }] });
+    expect(forms.warnings).toEqual([]);
   });
 
   it('a list without entries says what it saw instead', () => {
-    expect(readMarkdownList('', { name: 'x' }).warnings).toEqual(['No entries: the text has no list items.']);
-    expect(readMarkdownList('See [this](https://example.org/a.pdf).', { name: 'x' }).warnings[0]).toContain(
-      '1 link but no list items',
-    );
+    expect(readMarkdownList('See [this](https://example.org/a.pdf).', { name: 'x' }).warnings).toEqual([
+      'No entries: the text has no list items, and no paragraph, heading or table row names a paper.',
+      'Links to papers without a title or an identifier were left out: line 1.',
+    ]);
   });
 });
 
 describe('where an entry stands', () => {
   it('the lines of the file are kept, also with Windows line ends and a byte order mark', () => {
     const lines = text.split('\n');
-    for (const item of forms.items) expect(lines[item.line - 1]).toMatch(/^(?:\s*(?:[-*+]|\d+[.)])\s|<ul><li>)/);
+    for (const item of forms.items) expect(lines[item.line - 1]).toMatch(/^(?:\s*(?:[-*+]|\d+[.)])\s|<ul><li>|\|)/);
     const windows = readMarkdownList(`\uFEFF${text.replaceAll('\n', '\r\n')}`, { name: 'forms.md' });
     expect(windows.items).toEqual(forms.items);
     expect(windows.title).toBe('Forms of entries');
@@ -333,21 +333,14 @@ describe('bad input', () => {
     ],
     ['a thousand markers on a line', '- '.repeat(1000).concat('x'), 'bad-input', 'nested'],
     ['a thousand quotations', '>'.repeat(1000).concat('x'), 'bad-input', 'nested'],
+    ['a long line of open tags', '<!'.repeat(900_000), 'too-large', 'line 1: a line may have at most 20,000'],
+    ['many lines of open tags', '<!<!<!\n'.repeat(250_000), 'too-large', 'a list may have at most 200,000'],
     ['50 MB', '- x\n'.repeat(12_500_000), 'too-large', '50000000 characters'],
   ])('%s is refused by name', (_, markdown, code, words) => {
     const found = codeOf(() => readMarkdownList(markdown, { name: 'odd.md' }));
     expect(found.code).toBe(code);
     expect(found.message).toContain('odd.md');
     expect(found.message).toContain(words);
-  });
-
-  it('bytes are refused when they are no text, whatever their encoding claims', () => {
-    expect(codeOf(() => decodeListBytes(Uint8Array.of(0x50, 0x4b, 3, 4), 'a')).message).toContain('ZIP');
-    expect(codeOf(() => decodeListBytes(Uint8Array.of(0x2d, 0x20, 0xff, 0xfa), 'a')).message).toContain('UTF-8');
-    expect(codeOf(() => decodeListBytes(Uint8Array.of(0x2d, 0, 0xff), 'a')).message).toContain('binary');
-    expect(codeOf(() => decodeListBytes(new Uint8Array(9_000_000), 'a')).code).toBe('too-large');
-    expect(decodeListBytes(Uint8Array.of(0xff, 0xfe, 0x2d, 0, 0x20, 0), 'a')).toBe('- ');
-    expect(decodeListBytes(new TextEncoder().encode('\uFEFF- é'), 'a')).toBe('- é');
   });
 
   it('a hundred and fifty nested lists and a long row of dashes are read', () => {

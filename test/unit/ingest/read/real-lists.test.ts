@@ -15,7 +15,7 @@ interface Figures {
   readonly noBullets?: readonly number[];
 }
 
-// Read by a person, list by list; a change of a figure is a change of what people see.
+// Model-labelled, list by list; a change of a figure is a change of what people see.
 const figures: Readonly<Record<string, Figures>> = {
   'awesome-consensus.md': {
     entries: 87,
@@ -58,8 +58,8 @@ const figures: Readonly<Record<string, Figures>> = {
   'distsys-class-notes.md': {
     entries: 1409,
     skipped: 0,
-    mentions: 49,
-    kinds: { blog: 11, book: 2, course: 1, list: 2, other: 1352, paper: 35, talk: 2, thesis: 1, tool: 3 },
+    mentions: 50,
+    kinds: { blog: 10, book: 1, course: 1, list: 2, other: 1353, paper: 36, talk: 2, thesis: 1, tool: 3 },
   },
   'papers-we-love-datastores.md': { entries: 37, skipped: 0, mentions: 37, kinds: { paper: 36, thesis: 1 } },
   'papers-we-love-distributed-systems.md': {
@@ -210,7 +210,7 @@ describeCorpus('real reading lists', (path) => {
   it('distsys-class-notes: hardly an entry of a lecture outline is taken for a paper', () => {
     const { items } = list('distsys-class-notes.md').result;
     const papers = items.filter(({ kind }) => kind === 'paper' || kind === 'thesis');
-    expect(papers).toHaveLength(36);
+    expect(papers).toHaveLength(37);
     for (const { links, mentions } of papers) {
       const linked = links.some(({ role }) => role === 'paper' || role === 'pdf');
       const cited = mentions.some(({ authors }) => authors.length > 0);

@@ -17,7 +17,8 @@ const sentence = /[.!?]\s+\p{Lu}\p{Ll}+\s\p{Ll}+.*|(?<!\b(?:vs|etc|al|\p{Lu}))\.
 
 /** A line that says something about the list, or names no work: no person would look it up. */
 export function isRemark(text: string): boolean {
-  if (!/\p{L}{2}/u.test(text) || text.split(/\s+/).length > mostWords || ofTheList.test(text)) return true;
+  if (!/\p{L}{2}/u.test(text) || text.split(/\s+/).length > mostWords || ofTheList.test(text) || /[,:]$/.test(text))
+    return true;
   if (namesOnly(text) !== null) return true;
   const isSentence = sentence.test(text) && clause.test(text);
   return (isSentence || speech.test(text)) && !hasTitleForm(text);
