@@ -54,6 +54,9 @@ export async function followReferences(
     const entries = await listsOf(level, asking);
     references.push(...entries);
     const followed = budget.chooseReferences(depth === 0 ? entries.filter(isNameless) : entries, found);
+    // Two sources list one work under two ids. Its record, fetched by the first source's own id, has the other id too.
+    const byOwnId = followed.filter(({ identifiers }) => (sources[0]?.name ?? '') in identifiers);
+    await nameEntries(byOwnId, sources.slice(0, 1), asking);
     await nameEntries(followed, sources, asking);
     level = followed
       .flatMap(({ identifiers }) => found.related(identifierKeys(identifiers)))
@@ -102,8 +105,8 @@ export async function nameEntries(
       const isWanted = isFirst || isNameless(entry);
       if (key !== null && isWanted && found.withKey(key).length === 0) keys.add(key);
     }
+    isFirst &&= entries.every(({ identifiers }) => keyFor(source, identifiers) === null);
     if (keys.size === 0) continue;
-    isFirst = false;
     const planned = source.planner?.lookUp([...keys]);
     const answers = await stages.measure('expand', source, planned, () => source.lookUp([...keys], signal));
     for (const [key, records] of answers) {
@@ -130,10 +133,15 @@ function withTitle(entry: SourceReference, found: FoundWorks): SourceReference |
   return keys.some((key) => record.aliases?.includes(key)) ? named : { ...named, identifiers: entry.identifiers };
 }
 
+/** All references to a record share one string. */
+const printed = new WeakMap<SourceRecord, string>();
+
 /** A reference that prints the cited record's words, and the id that its own source gave it. */
 export function referenceTo(cited: SourceRecord, citing: string, order: number): SourceReference {
   const { title, authors, year, venue } = cited;
-  const raw = [authorNames(authors).join(', '), title, venue, year].filter((part) => part).join('. ');
+  const raw =
+    printed.get(cited) ?? [authorNames(authors).join(', '), title, venue, year].filter((part) => part).join('. ');
+  printed.set(cited, raw);
   const own = Object.entries(cited.identifiers).filter(([scheme]) => scheme === cited.source);
   const identifiers = own.length > 0 ? Object.fromEntries(own) : cited.identifiers;
   return { record: citing, order, raw, title, authors, year, venue, identifiers };

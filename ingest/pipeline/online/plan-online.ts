@@ -57,7 +57,12 @@ export function planOnline(
   ).length;
   const papers = identified.size + titles;
   const always = sources.filter(({ capabilities }) => (capabilities.asked ?? 'always') === 'always');
-  const searches = searchOrder(sources).map((source, at) => named(source, searchOf(source, titles, at)));
+  // The more lines have a DOI, the more of the other papers have one too, and the first search finds those.
+  const withDoi = groups.filter((keys) => keys.some((key) => key.startsWith('doi:'))).length;
+  const hardTitles = titles * (1 - withDoi / Math.max(1, withDoi + titles));
+  const searches = searchOrder(sources).map((source, at) =>
+    named(source, searchOf(source, at === 0 ? titles : hardTitles, at)),
+  );
   return {
     papers,
     stages: [

@@ -86,7 +86,8 @@ describe('a plan', () => {
     expect(new Set(stages.map(({ stage }) => stage))).toEqual(new Set(['look-up', 'search', 'expand']));
     // No plan can know which references lead to deleted works; each takes one more request.
     const deleted = standin.log.filter(({ target, status }) => status === 404 && target.startsWith('/works/W')).length;
-    const unplanned = ({ stage, source }) => (stage === 'expand' && source === 'openalex' ? deleted : 0);
+    const byOwnId = stages.find(({ stage, source }) => stage === 'expand' && source === 'openalex');
+    const unplanned = (one) => (one === byOwnId ? deleted : 0);
     const wrong = stages.filter((one) => !isNear(one.asked - unplanned(one), one.planned));
     expect(wrong).toEqual([]);
   });
