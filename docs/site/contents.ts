@@ -23,6 +23,7 @@ export const contents: readonly Section[] = [
     title: 'Tutorials',
     pages: [
       { name: 'learn-a-topic', label: 'Learn a topic' },
+      { name: 'grow', label: 'Start from one paper' },
       { name: 'explore-a-field', label: 'Explore a field' },
       { name: 'cite-papers', label: 'Collect references' },
       { name: 'maintain-a-list', label: 'Maintain a reading list' },

@@ -9,6 +9,7 @@ import { commonGround } from '../../../lineage/study/common-ground.ts';
 import { ofTopic, standIns } from '../../../lineage/study/study-choice.ts';
 import { studyHours } from '../../../lineage/study/study-order.ts';
 import { labelOf, labelsOf } from '../../../model/paper-label.ts';
+import { summaryInWords } from '../../../model/summary.ts';
 import type { System } from '../../../model/system.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
@@ -71,7 +72,7 @@ export async function compareSubjects(
     systems: built,
     readFirst: papers.id(Math.min(...both)),
     toRead: reading.map(({ paper, insteadOf }) => {
-      const { adds = '' } = papers.paper(paper);
+      const adds = summaryInWords(papers.paper(paper)) ?? '';
       const easier = insteadOf === undefined ? '' : `Easier to read than ${labelOf(papers.paper(insteadOf))}.`;
       return {
         paper: papers.paper(paper),
