@@ -78,9 +78,10 @@ function toRecord(key: string, record: NonNullable<PaperMention['record']>, prov
   };
 }
 
-function toReference({ text }: ReadItem, mention: PaperMention): Omit<SourceReference, 'record' | 'order'> {
+function toReference({ text, mentions }: ReadItem, mention: PaperMention): Omit<SourceReference, 'record' | 'order'> {
   return {
-    raw: text,
+    // The line's text would join an untitled paper to the others of that line.
+    raw: mention.title === '' && mentions.length > 1 ? identifierKeys(mention.identifiers).join(' ') : text,
     title: mention.title === '' ? null : mention.title,
     authors: mention.authors.map((name) => ({ name })),
     year: mention.year,

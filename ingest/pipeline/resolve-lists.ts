@@ -5,7 +5,7 @@ import type { PlacedDecisions } from '../library/decisions-place.ts';
 import type { Library } from '../library/library.ts';
 import type { KeyedEntry } from '../library/list-rows.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
-import { entryKey } from './list-evidence.ts';
+import { entryKey, listKey } from './list-evidence.ts';
 import type { ReadList } from './list-input.ts';
 import type { OnlineFindings } from './online/find-online.ts';
 import type { SearchedItem } from './online/search-titles.ts';
@@ -83,7 +83,14 @@ function withKeptMatch(library: Library, list: string, entry: StoredEntry): Stor
 function withOwnRecords(library: Library, list: ReadList['list'], resolved: ResolvedItem): ResolvedItem {
   const { item, matches } = resolved;
   const pdfRecord = item.mentions[0]?.pdfRecord;
-  const needsOwn = item.mentions.some(({ record }) => record !== undefined) && matches.every(({ id }) => id === null);
+  const record = item.mentions[0]?.record;
+  // A chapter may share its DOI, and a column its title, with another work.
+  const mayBeOther = (id: string, rule: string) =>
+    (record?.type === 'chapter' ||
+      record?.type === 'book' ||
+      (rule !== 'identifier' && record?.print?.pages !== undefined)) &&
+    isOfOtherEntry(library, id, listKey(list), entryKey(list, item, 0));
+  const needsOwn = record !== undefined && matches.every(({ id, rule }) => id === null || mayBeOther(id, rule));
   if (pdfRecord === undefined && !needsOwn) return resolved;
   const own = item.mentions.flatMap((_, at) => library.papers.ofRecords([pdfRecord ?? entryKey(list, item, at)]));
   const matched = own.map(({ id, title }) => ({
@@ -95,6 +102,11 @@ function withOwnRecords(library: Library, list: ReadList['list'], resolved: Reso
     tries: matches.flatMap(({ tries }) => tries),
   }));
   return matched.length === 0 ? resolved : { item, matches: matched };
+}
+
+function isOfOtherEntry(library: Library, paper: string, list: string, entry: string): boolean {
+  const keys = library.papers.recordsOf(paper).map(({ key }) => key);
+  return !keys.includes(entry) && keys.some((key) => key.startsWith(`${list}#`));
 }
 
 /** People write "https://doi.org/…" and "DOI: …" as well as keys. */

@@ -12,6 +12,7 @@ import { isSameLocation } from './locator.ts';
 import { looseRule } from './loose-references.ts';
 import type { Pair } from './pairs.ts';
 import { haveOpposedIdentifiers, isTellingAlone, recordRule } from './record-rules.ts';
+import { arePartsOfBook, areSeparatePieces } from './separate-pieces.ts';
 import { ownKeys, wordsKey } from './shared-keys.ts';
 import { statedPairs } from './stated-pairs.ts';
 import { titleSimilarity } from './title-similarity.ts';
@@ -257,7 +258,8 @@ class Groups {
    */
   #isBelievable(a: number, b: number): boolean {
     const [formA, formB] = [this.#forms[a]!, this.#forms[b]!];
-    if (formA.record !== undefined && formB.record !== undefined) return !this.#isDecidedDifferent(formA, formB);
+    if (formA.record !== undefined && formB.record !== undefined)
+      return !this.#isDecidedDifferent(formA, formB) && !arePartsOfBook(formA, formB);
     if (hasNoTitle(formA.comparable) || hasNoTitle(formB.comparable)) return true;
     if (titleSimilarity(formA.comparable, formB.comparable) >= 0.5) return true;
     const { rule, share } = compareDescriptions(formA.comparable, formB.comparable);
@@ -284,7 +286,7 @@ class Groups {
   }
 
   #contradict(a: Form, b: Form): boolean {
-    if (this.#isDecidedDifferent(a, b)) return true;
+    if (this.#isDecidedDifferent(a, b) || areSeparatePieces(a, b)) return true;
     const haveDifferentIdentifiers = haveOpposedIdentifiers(a.identifiers, b.identifiers);
     if (hasNoTitle(a.comparable) || hasNoTitle(b.comparable)) return haveDifferentIdentifiers;
     const verdict = compareDescriptions(a.comparable, b.comparable);

@@ -1,4 +1,4 @@
-/** Papers that two lines name. A list that shows its papers twice on purpose, by subject and by year, is left alone. */
+/** Papers that two lines name. A list that shows its papers twice on purpose, by subject and by year, is left alone; a bibliography has no such arrangement. */
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
@@ -26,7 +26,11 @@ export function repeated(list: CheckedList): Finding[] {
   const ofOnePaper = [...lines.values()].flatMap(([first, ...others]) =>
     others
       .filter((other) => !areVersions(first!, other) && other.entry.parent !== first!.entry.key)
-      .filter((other) => !isOneOfMany(first!) && !isOneOfMany(other))
+      .filter(
+        (other) =>
+          (sectionOf(first!) === sectionOf(other) && other.named!.mention.record !== undefined) ||
+          (!isOneOfMany(first!) && !isOneOfMany(other)),
+      )
       .map((other, at) => findingOf(list, others.slice(0, at).find((one) => isCopy(one, other)) ?? first!, other)),
   );
   return [...ofOnePaper, ...copies(list)];

@@ -11,10 +11,10 @@ import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import { chooseByCitation, chooseByTitle, type TitleChoice, type WorkVerdict } from '../../works/choose-title.ts';
 import { isAboutTitle } from '../../works/cited-work.ts';
-import { type Comparable, similarityFloor, toComparable } from '../../works/compare.ts';
+import { type Comparable, haveDifferentSubtitles, similarityFloor, toComparable } from '../../works/compare.ts';
 import { type PrintedCitation, toPrintedCitation } from '../../works/printed-citation.ts';
 import { compareAuthors } from '../../works/surnames.ts';
-import { titleSimilarity } from '../../works/title-similarity.ts';
+import { editRatio, titleSimilarity } from '../../works/title-similarity.ts';
 import type { Candidate, CandidateProvider } from './candidates.ts';
 import { type TriedReading, titledReadings } from './readings.ts';
 import { namesIn, saysNoMore } from './short-names.ts';
@@ -136,14 +136,15 @@ const wholeTitles: ReadonlySet<string> = new Set(['t', 't2', 'a', 'k', 's']);
 /** How much of a title must agree before a line of this kind is taken to be that paper. */
 function isEnough(
   { rule }: WorkVerdict,
-  { words, authors }: Comparable,
+  { words, authors, year }: Comparable,
   kind: EntryKind,
   candidate: Candidate,
 ): boolean {
   if (!candidate.isPaperLike) return false;
   const isByAuthor = rule === 't1' && compareAuthors(authors, candidate.comparable.authors).share >= 0.5;
   if (isByAuthor && (paperKinds.has(kind) || kind === 'book')) return true;
-  if (paperKinds.has(kind)) return rule !== 't1' || candidate.isFull;
+  if (paperKinds.has(kind))
+    return rule !== 't1' || candidate.isFull || (year !== null && year === candidate.comparable.year);
   // A talk or a tool that bears a paper's title is about it; the line's own kind decides what it is.
   return !aboutPapers.has(kind) && wholeTitles.has(rule) && words >= 4;
 }
@@ -193,8 +194,20 @@ function notMatched(mention: PaperMention, kind: EntryKind, near: readonly Candi
 function likeness(line: Comparable, work: Comparable): number {
   const similarity = titleSimilarity(line, work);
   const [shorter, longer] = line.words <= work.words ? [line, work] : [work, line];
+  if (similarity < 0.9 && isUnrelated(line, work)) return 0;
   const isInside = shorter.words >= 2 && ` ${longer.normalized} `.includes(` ${shorter.normalized} `);
   return isInside || line.normalized === work.main ? Math.max(similarity, similarityFloor) : similarity;
+}
+
+/** Titles that share a phrase of the field, while the authors, the subtitle or the other words tell them apart. */
+function isUnrelated(line: Comparable, work: Comparable): boolean {
+  const { share } = compareAuthors(line.authors, work.authors);
+  if (share === 0 || haveDifferentSubtitles(line, work)) return true;
+  if (share >= 0.5 || line.main === work.main) return false;
+  const [asked, known] = [line.skeleton.split(' '), work.skeleton.split(' ')];
+  const shared = asked.filter((word) => known.some((other) => editRatio(word, other) >= 0.7)).length;
+  if (shared < asked.length) return shared < asked.length * 0.75;
+  return shared * 2 <= known.length && !work.normalized.startsWith(line.normalized);
 }
 
 const confidenceByRule: Readonly<Record<string, number>> = {
