@@ -17,7 +17,7 @@ import { compareDescriptions } from './compare.ts';
 import type { Form } from './forms.ts';
 import { findPairs, type Pair } from './pairs.ts';
 import { titleId } from './paper-id.ts';
-import { areSeparatePieces } from './separate-pieces.ts';
+import { arePartsOfBook, areSeparatePieces } from './separate-pieces.ts';
 import { toWork, type Work } from './work.ts';
 
 export interface MergedForms {
@@ -76,7 +76,7 @@ function toWorks(groups: readonly (readonly Form[])[], decided: Decided): Work[]
 
 /**
  * An id names one work. Groups that would get the same are the same, whatever the rules thought; only what a person held
- * apart, or another issue printed, gets an id of its own, from the key of its first form.
+ * apart, or is another chapter or issue, gets an id of its own, from the key of its first form.
  */
 function uniteEqualIds(
   works: readonly Work[],
@@ -100,7 +100,10 @@ function uniteEqualIds(
 
 function areHeldApart(a: Work, b: Work, decided: Decided): boolean {
   return a.forms.some((one) =>
-    b.forms.some((other) => areDecidedDifferent(one, other, decided) || areSeparatePieces(one, other)),
+    b.forms.some(
+      (other) =>
+        areDecidedDifferent(one, other, decided) || areSeparatePieces(one, other) || arePartsOfBook(one, other),
+    ),
   );
 }
 

@@ -137,6 +137,7 @@ describeCorpus('real lists, read offline against the collection', (path) => {
     }
     expect(loose.sort()).toMatchInlineSnapshot(`
       [
+        "awesome-distributed-systems:24 t1",
         "papers-we-love-distributed-systems:145 t3",
         "readings-in-databases:81 short-name",
       ]

@@ -131,7 +131,7 @@ function placeWeight(
     (mark === 'plain' && title.after === '' && !title.isCitation && isOpenEnded(text) ? 2 : 0) -
     (mark === 'plain' &&
     slots[at + 1]?.mark === 'quote' &&
-    wordsOf(slots[at + 1]!.text).length > 2 &&
+    wordsOf(slots[at + 1]!.text).length > 1 &&
     !/[.?!]\s*$/.test(text)
       ? 2.5
       : 0)

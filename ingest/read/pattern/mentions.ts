@@ -131,7 +131,7 @@ function readPaper(
 function readByline(slots: readonly Slot[], at: number): Fields | null {
   if (slots[at]!.column > 0) return null;
   const text = textOf(slots.slice(0, at))
-    .replace(/^(?:\[\w{1,4}\]|【[^】]*】|See(?: also)? )\s*/, '')
+    .replace(/^(?:\[\w{1,4}\]|【[^】]*】|See(?: also)? |[A-Z][\w-]*[A-Z]: )\s*/, '')
     .replace(/ (?=[,.])/g, '');
   const { fields, rest } = readFields(text);
   if (fields.authors.length > 0 && !hasWords(rest)) return fields;

@@ -116,7 +116,11 @@ export function arePeople(names: readonly string[], text: string): boolean {
 
 /** The grammar reads "Wasserstein GAN" as a surname with three initials, and "PAWS" as a surname in capitals. */
 export function hasAcronym(names: readonly string[], text: string): boolean {
-  const isShouted = (name: string) => !name.includes('.') && !text.includes(name.split(' ').at(-1)!);
+  const isShouted = (name: string) =>
+    !name.includes('.') &&
+    name
+      .split(' ')
+      .some((word) => !text.includes(word) && (word.length < 5 || !name.includes(' ') || !/\p{Ll}/u.test(text)));
   const isAcronym = (name: string) =>
     (text.split(' ').length < 3 ? /^(?:\p{Lu}\. ){2}/u : /^(?:\p{Lu}\. ){3}/u).test(name) &&
     !/\p{Lu}\.\s?\p{Lu}\./u.test(text);

@@ -45,7 +45,7 @@ export const otherField =
 const maxLength = 1500;
 const leadingTag =
   /^(?:[[(（【]([^[\]()（）【】]{0,50})[\])）】](?![\p{Ll}-]+\b(?!:))|([^,:：]{1,40}?)(?:[,:.)]\s|：|\s[-–—]\s))/u;
-const leadingSigns = /^[^\p{L}\p{N}[(（【"“《$#]+/u;
+const leadingSigns = /^[^\p{L}\p{N}[(（【"“《«„$#]+/u;
 
 /** @param isMarked markup delimits the slot, so that all of it is probably the title */
 export function slotTitle(written: string, isMarked: boolean, isRepeated: IsRepeated): SlotTitle | null {
@@ -61,7 +61,7 @@ export function slotTitle(written: string, isMarked: boolean, isRepeated: IsRepe
   const text = whole
     .slice(start)
     .replace(/[\s[(（【:,;|/\\–—-]+$/, '')
-    .replace(/^[[《]([^[\]《》]+)[\]》]$/, '$1');
+    .replace(/^[[《]([^[\]《》]+)[\]》]$|^[«„]\s?([^«„]+?)\s?[»“]$/, '$1$2');
   const before = whole.slice(0, start);
   const end = titleEnd(text, isMarked, isRepeated);
   const head = text.slice(0, end);

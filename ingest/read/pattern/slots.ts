@@ -18,7 +18,8 @@ export interface Slot {
   readonly run: number;
 }
 
-const separators = /(\s\|+\s|https?:\/\/[^\s<>]+|《[^《》]{1,300}》|["“][^"“”]{2,300}["”])/;
+const separators =
+  /(\s\|+\s|https?:\/\/[^\s<>]+|«[^«»]{2,300}»|„[^„“]{2,300}“|《[^《》]{1,300}》|["“][^"“”]{2,300}["”])/;
 
 export function slotsOf(content: Content): Slot[] {
   return joinFlowing(byMarkup(content)).flatMap(bySeparators);

@@ -66,6 +66,7 @@ function printed(layout: string): string {
 describe('title, authors, year and identifier are found', () => {
   it.each([
     '- [ICML %Y](%U), %T, %A\n',
+    '- **%A**. « %T » (%Y) %U\n',
     '- [%Y - %T](%U) by %A\n',
     '- `ICML %Y` %T | %A | [link](%U)\n',
     '- **[Net%N]** %T (ICML %Y) [[paper]](%U) [[owner/net%N]](https://github.com/o/%N)\n  - %A\n',

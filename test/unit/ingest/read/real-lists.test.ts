@@ -212,7 +212,10 @@ describeCorpus('real reading lists', (path) => {
     const papers = items.filter(({ kind }) => kind === 'paper' || kind === 'thesis');
     expect(papers).toHaveLength(37);
     for (const { links, mentions } of papers) {
-      const linked = links.some(({ role }) => role === 'paper' || role === 'pdf');
+      // The link may be that of a nested item.
+      const linked = [...links, ...mentions.flatMap((mention) => mention.links)].some(
+        ({ role }) => role === 'paper' || role === 'pdf',
+      );
       const cited = mentions.some(({ authors }) => authors.length > 0);
       expect(linked || cited).toBe(true);
     }

@@ -49,7 +49,7 @@ describe('lines of a list', () => {
       '## Videos\n- [In Search of an Understandable Consensus Algorithm](https://www.youtube.com/watch?v=1)',
       'not-a-paper',
     ],
-    ['## Books\n- [Distributed Algorithms, Nancy Lynch](https://www.amazon.com/x/dp/1558603484)', 'ambiguous'],
+    ['## Books\n- [Distributed Algorithms, Nancy Lynch](https://www.amazon.com/x/dp/1558603484)', 'unresolved'],
     [
       '## Papers\n- [Paxos](http://example.org/notes.pdf), [Raft](http://example.org/raft.pdf) and other things',
       'matched',
