@@ -18,6 +18,7 @@ import { buildCorpus, type Entry } from '../standin/corpus/corpus.ts';
 import { startStandin } from '../standin/start-standin.ts';
 import { startWeb } from '../standin/web.ts';
 import { describeCorpus } from '../support/corpus.ts';
+import { mockNetwork } from '../support/mock-network.ts';
 import { temporaryFolder, temporaryStores } from '../support/temporary-store.ts';
 import { HurriedClock } from '../unit/ingest/sources/http/hurried-clock.ts';
 import { type Faulty, plantFaults } from './planted-faults.ts';
@@ -76,7 +77,7 @@ async function check({ text, papers, pages }: Faulty, name: string): Promise<Che
     list: lists[0]!.id,
     sources,
     atHand,
-    links: { permits: () => true, clock },
+    links: { permits: () => true, clock, network: mockNetwork() },
   });
   await Promise.all([close(), standin.close(), web.close()]);
   return report;

@@ -7,7 +7,7 @@ import { isStemmaError } from '../../../graph/model/errors.ts';
 import { type Clock, systemClock } from '../../sources/http/clock.ts';
 import { Lane } from '../../sources/http/lane.ts';
 import { ProxyError } from '../../sources/http/proxy.ts';
-import { BadRedirect, follow, openWays, rootCause, type Ways } from '../../sources/http/wire.ts';
+import { BadRedirect, follow, type Network, openWays, rootCause, type Ways } from '../../sources/http/wire.ts';
 import { checkedLookup, checkHost, type Permits } from '../fetch/checked-hosts.ts';
 import { isPublicAddress } from '../fetch/public-address.ts';
 import { RedirectCookies } from './redirect-cookies.ts';
@@ -22,6 +22,7 @@ export type LinkAnswer =
 export interface LinkOptions {
   /** Public addresses unless given. */
   readonly permits?: Permits;
+  readonly network?: Network;
   readonly clock?: Clock;
   readonly userAgent?: string;
   readonly signal?: AbortSignal | undefined;
@@ -41,7 +42,7 @@ export async function askLinks(
   options: LinkOptions = {},
 ): Promise<ReadonlyMap<string, LinkAnswer>> {
   const { clock = systemClock, permits = isPublicAddress, onProgress = () => {} } = options;
-  const ways = openWays(checkedLookup(permits));
+  const ways = openWays(checkedLookup(permits, options.network), options.network);
   const lanes = new Map<string, Lane>();
   const answers = new Map<string, LinkAnswer>();
   const policy = { concurrency: 1, kinds: { request: { perSecond: 1 } } };
@@ -84,7 +85,7 @@ async function askLink(address: string, options: LinkOptions & { permits: Permit
 async function send(
   method: 'HEAD' | 'GET',
   address: string,
-  { permits, signal, userAgent = 'Stemma' }: LinkOptions & { permits: Permits },
+  { permits, network, signal, userAgent = 'Stemma' }: LinkOptions & { permits: Permits },
   ways: Ways,
 ): Promise<LinkAnswer> {
   const late = AbortSignal.timeout(timeoutMs);
@@ -99,7 +100,7 @@ async function send(
   const following = {
     ways,
     mostRedirects,
-    check: (next: URL) => checkHost(next, permits),
+    check: (next: URL) => checkHost(next, permits, network),
     onRedirect: ({ status, headers }: Response, from: URL) => {
       statuses.push(status);
       cookies.add(from, headers.getSetCookie());
