@@ -9,6 +9,7 @@ import { fold, identifierKeys, StemmaError } from '../graph/index.ts';
 import { parsePaperIdentifier } from '../graph/model/identifiers.ts';
 import { checkListSize } from '../graph/model/input-limits.ts';
 import {
+  citedByManuscript,
   collectionInput,
   decisionsTexts,
   fetchedList,
@@ -76,6 +77,10 @@ export async function listsPlan(
     names: boolean;
     /** false: the bundled bibliographies are not consulted. */
     bundledLookup?: boolean | undefined;
+    /** Also reads the PDFs of the listed papers; downloads are kept in `home`. */
+    pdfs?: { readonly home: string } | undefined;
+    /** A single PDF stands for its references, not for the paper. */
+    asManuscript?: boolean;
     format?: string | undefined;
     online?: Online | null;
     /** Addresses inside this network, and unencrypted ones, are fetched too. */
@@ -110,6 +115,11 @@ export async function listsPlan(
     ),
     request: async () => ({
       lists: given,
+      fetchPdfs: options.pdfs && {
+        home: options.pdfs.home,
+        offline: online?.offline ?? true,
+        ...fetchOptions(options.allowPrivate),
+      },
       // A killed server leaves its jobs running, and the next one starts them again: only the first to end may write, or an
       // old edition would replace a newer one.
       ...(posted === undefined ? {} : { isWanted: () => existsSync(posted), isWatched: true }),
@@ -142,6 +152,7 @@ export function sourceName(file: string, at: number): string {
 }
 
 interface GivenOptions {
+  readonly asManuscript?: boolean;
   readonly format?: string | undefined;
   readonly online?: Online | null;
   readonly allowPrivate?: boolean;
@@ -155,7 +166,8 @@ async function readGivenLists(names: readonly string[], options: GivenOptions): 
     const key = namedIdentifier(name) ?? namedTitle(name);
     if (key !== null) keys.push(key);
     else {
-      const list = await readGivenList(name, options);
+      const named = await readGivenList(name, options);
+      const list = options.asManuscript === true ? await citedByManuscript(named) : named;
       const earlier = list.adds === true ? given.get(list.origin)?.files : undefined;
       given.set(list.origin, earlier === undefined ? list : { ...list, files: earlier.concat(list.files ?? []) });
     }
@@ -191,8 +203,7 @@ async function readGivenList(name: string, { format, online, allowPrivate }: Giv
         hint: 'Download the list and pass the file, or run without --offline and STEMMA_OFFLINE.',
       });
     }
-    const allowed = allowPrivate === true ? { permits: () => true, plainHttp: true } : {};
-    return fetchedList(name, { format, userAgent: `Stemma/${packageVersion()}`, ...allowed });
+    return fetchedList(name, { format, ...fetchOptions(allowPrivate) });
   }
   return readListFile(name, { format });
 }
@@ -204,6 +215,10 @@ async function fileHash(path: string): Promise<string> {
     throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
   });
   return hash('sha256', bytes);
+}
+
+export function fetchOptions(allowPrivate = false) {
+  return { userAgent: `Stemma/${packageVersion()}`, ...(allowPrivate && { permits: () => true, plainHttp: true }) };
 }
 
 /** A list that was sent to the server as text, or by its address. */

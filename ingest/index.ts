@@ -57,6 +57,8 @@ export type { PartsMissing } from './pipeline/online/parts-missing.ts';
 export type { OnlinePlan, PlannedStage } from './pipeline/online/plan-online.ts';
 export { planRequest } from './pipeline/online/plan-request.ts';
 export { pdfStamps, withPdfsRead } from './pipeline/pdfs/list-pdfs.ts';
+export { citedByManuscript } from './pipeline/pdfs/manuscript.ts';
+export { fetchPaperPdfs, ingestedPdf } from './pipeline/pdfs/paper-pdfs.ts';
 export type { PdfFile } from './pipeline/pdfs/pdf-files.ts';
 export { previewPdfs } from './pipeline/pdfs/preview-pdfs.ts';
 export { type PreviewEntry, previewList } from './pipeline/preview-list.ts';

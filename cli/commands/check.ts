@@ -8,6 +8,7 @@ import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { StemmaError } from '../../graph/index.ts';
+import type { ReadingList } from '../../graph/model/reading-list.ts';
 import {
   acceptFindings,
   type CheckReport,
@@ -57,7 +58,7 @@ export async function checkCommand(name: string, options: CheckCommandOptions): 
   const online = openOnline(config, options);
   const { since, allowPrivate = false } = options;
   const names = since === undefined ? [name] : [name, since];
-  const plan = await listsPlan(names, { bibliographies: [], names: true, online, allowPrivate });
+  const plan = await listsPlan(names, { bibliographies: [], names: true, online, allowPrivate, asManuscript: true });
   const stores = await openStores(config, { create: true });
   try {
     const report = (await runPlan(stores, plan, { json: false, always: true, home: config.home }))!;
@@ -117,20 +118,24 @@ async function checkFile(
   const { list } = stores.library.lists.find(id)!;
   const { open, accepted } = await splitAccepted(list, all.findings, home);
   const report = { ...all, findings: open, accepted };
-  const { text } = list;
-  if (former === undefined) return { ...(await withPatch(name, report, text)), since: null };
+  if (former === undefined) return { ...(await withPatch(name, report, list)), since: null };
   const before = await checkList(stores, { ...asked, list: former, links: null });
   const formerText = stores.library.lists.find(former)!.list.text;
   const { added, ...since } = findingsSince(report.findings, { ...before, text: formerText });
   // It was only needed to compare.
   await ingest(stores, { lists: [], collections: [], sources: [], removeLists: [former] });
-  return { ...(await withPatch(name, { ...report, findings: added }, text)), since };
+  return { ...(await withPatch(name, { ...report, findings: added }, list)), since };
 }
 
 type OpenReport = CheckReport & Pick<CheckedFile, 'accepted'>;
 
-/** @param read the list's text as it was read, for a list that is no file */
-async function withPatch(name: string, report: OpenReport, read: string): Promise<Omit<CheckedFile, 'since'>> {
+/** A list that is no file is patched as it was read. */
+async function withPatch(
+  name: string,
+  report: OpenReport,
+  { text: read, format }: ReadingList,
+): Promise<Omit<CheckedFile, 'since'>> {
+  if (format === 'pdfs') return { ...report, path: name, patch: '' };
   const edits = report.findings.flatMap((finding) => finding.edits);
   if (/^https?:\/\//i.test(name) || name === '-') {
     return { ...report, path: name, patch: patchOf(read, basename(name), edits) };

@@ -1,11 +1,18 @@
 /** `stemma expand`, `stemma update` and `stemma demo`. */
 import type { Config } from '../../app/config.ts';
 import { expandPapers, type GrowOptions, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
-import { bundledPlan, executePlan } from '../../app/ingest-plan.ts';
+import { bundledPlan, executePlan, fetchOptions } from '../../app/ingest-plan.ts';
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { namedPaper } from '../../graph/index.ts';
-import { hasDemo, type IngestOptions, type IngestReport, removeDemo, type Stores } from '../../ingest/index.ts';
+import {
+  fetchPaperPdfs,
+  hasDemo,
+  type IngestOptions,
+  type IngestReport,
+  removeDemo,
+  type Stores,
+} from '../../ingest/index.ts';
 import { withEngine } from '../run/asking.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { withProgress } from '../run/ingesting.ts';
@@ -18,17 +25,26 @@ interface Options extends Overrides, Pick<GrowOptions, 'sources' | 'refresh'> {
 
 export async function expandCommand(
   names: readonly string[],
-  options: Options & { readonly citations?: number; readonly references?: boolean },
+  options: Options & { readonly citations?: number; readonly references?: boolean; readonly pdfs?: boolean },
 ): Promise<void> {
   const ids = await withEngine(options, async (engine) => {
     // An imported paper's id may be any text.
     const known = await engine.store.resolve(names);
     return Promise.all(names.map(async (name) => known.get(name) ?? (await namedPaper(engine, name)).id));
   });
+  if (options.pdfs === true) return readPdfs(ids, options);
   const report = await run(options, (config, stores, hooks) =>
     expandPapers(config, stores, ids, { ...options, ...hooks }),
   );
   printGrowth(options, report, describeExpansion(report));
+}
+
+async function readPdfs(ids: readonly string[], options: Options): Promise<void> {
+  const report = await run(options, ({ home, offline }, stores, hooks) =>
+    fetchPaperPdfs(stores, ids, { home, offline, ...fetchOptions(), ...hooks }),
+  );
+  print(options, report, describeReport(report).trimEnd());
+  if (report.fetchedPdfs?.failed.length !== 0) process.exitCode = exitCodes.partsMissing;
 }
 
 export async function updateCommand(options: Options): Promise<void> {

@@ -17,6 +17,7 @@ export interface IngestCommandOptions extends Overrides, OnlineOptions {
   readonly format?: string;
   readonly allowPrivate?: boolean;
   readonly names: boolean;
+  readonly pdfs?: boolean;
   readonly bundledLookup?: boolean;
   /** The file of a list that was sent to the server. */
   readonly posted?: string;
@@ -30,7 +31,7 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
   if (!hasLists && options.bundled !== true) {
     throw new StemmaError('wrong-use', 'stemma ingest needs a reading list.', { hint: listHint(options) });
   }
-  const forLists = ['bibliography', 'format', 'allowPrivate'] as const;
+  const forLists = ['bibliography', 'format', 'allowPrivate', 'pdfs'] as const;
   const idle = forLists.find((name) => options[name] !== undefined) ?? (options.names ? undefined : 'no-names');
   if (!hasLists && idle !== undefined) {
     const option = idle.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
@@ -46,6 +47,7 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
           await listsPlan(lists, {
             bibliographies: options.bibliography ?? [],
             names: options.names,
+            pdfs: options.pdfs === true ? config : undefined,
             bundledLookup: options.bundledLookup,
             format: options.format,
             online,

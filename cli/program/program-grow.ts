@@ -1,5 +1,5 @@
 /** The `expand`, `update` and `demo` commands with their options. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { sourcesHelp } from './sources-help.ts';
 import { storeOption } from './store-option.ts';
 
@@ -14,6 +14,12 @@ export function addGrowth(program: Command): void {
     .description('fetch more of the papers that cite a paper, and its references')
     .option('--citations <count>', 'add this many citing papers, the most cited first (at most 1000)', Number)
     .option('--references', 'fetch the papers that it cites')
+    .addOption(
+      new Option('--pdfs', 'instead, fetch and read its PDF: references, mentions, quotations').conflicts([
+        'citations',
+        'references',
+      ]),
+    )
     .option('--refresh', 'ignore cached answers')
     .option(...sourcesOption)
     .option(...jsonOption)

@@ -3,6 +3,7 @@
 import { printable } from '../../app/printable.ts';
 import { shorten } from '../../graph/index.ts';
 import type { IngestReport } from '../../ingest/index.ts';
+import { describePdfs } from './pdf-text.ts';
 
 /** How many lines that need the reader are shown before "and n more". */
 const shownEntries = 8;
@@ -15,6 +16,7 @@ export function describeReport(report: IngestReport): string {
   lines.push(describeGraph(report));
   lines.push(...describeLeft(report.left));
   for (const list of report.lists) lines.push(...describeList(list));
+  lines.push(...describePdfs(report));
   return printable(`${lines.join('\n')}\n`);
 }
 

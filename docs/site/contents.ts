@@ -24,6 +24,7 @@ export const contents: readonly Section[] = [
     pages: [
       { name: 'learn-a-topic', label: 'Learn a topic' },
       { name: 'grow', label: 'Start from one paper' },
+      { name: 'pdfs', label: 'Read your PDFs' },
       { name: 'explore-a-field', label: 'Explore a field' },
       { name: 'cite-papers', label: 'Collect references' },
       { name: 'maintain-a-list', label: 'Maintain a reading list' },

@@ -6,6 +6,11 @@ import { summarySources } from '../model/summary.ts';
 import type { Answer } from './answer.ts';
 import { entryKind, entryLink } from './entry-parts.ts';
 
+const quote = z
+  .strictObject({ text: z.string(), source: z.enum(quoteSources), page: z.int().exactOptional() })
+  .exactOptional()
+  .describe('A sentence in which the citing paper cites the other, word for word');
+
 export const identifiers = z
   .strictObject(
     Object.fromEntries([...idSchemes, ...aliasSchemes].map((scheme) => [scheme, z.string().exactOptional()])) as Record<
@@ -112,10 +117,7 @@ export const citation = z
     influential: z.boolean().exactOptional().describe("Semantic Scholar's judgement"),
     how: z.enum(citationKinds).exactOptional().describe('What the citing paper does with the cited one'),
     takes: z.string().exactOptional().describe('What it takes from the cited paper, in a few words'),
-    quote: z
-      .strictObject({ text: z.string(), source: z.enum(quoteSources), page: z.int().exactOptional() })
-      .exactOptional()
-      .describe('A sentence in which the citing paper cites the other, word for word'),
+    quote,
   })
   .meta({ id: 'Citation', description: '`citing` CITES `cited`. What is absent is unknown' });
 
@@ -158,6 +160,7 @@ export const neighbourPage = z
       z.strictObject({
         ...paperFields,
         sources,
+        quote,
         says: z
           .string()
           .exactOptional()

@@ -4,35 +4,54 @@ const minWords = 7;
 const maxWords = 55;
 const maxWorksCited = 2;
 
-const ownWork = /\b(?:we|our|ours|this (?:paper|work|study|article))\b/i;
+/** Characters between the citation and the words that state the relation. */
+const maxDistance = 90;
+
+const ownWork = /\b(?:we|our|ours|(?:this|the (?:present|current)) (?:paper|work|study|article))\b/i;
 const descent =
-  /\b(?:based (?:up)?on|buil(?:ds?|t|ding) (?:up)?on|exten(?:d\w*|sion)|inspired|adapt(?:s|ed)?|adopt\w*|borrow\w*|derive[sd]?|generali[sz]\w+|improve[sd]? (?:up)?on|modif(?:y|ie[sd])|variant of|follow(?:s|ed|ing)?)\b/i;
+  /\b(?:based (?:up)?on|buil(?:ds?|t|ding) (?:up)?on|exten(?:d\w*|sion)|inspir\w+|adapt(?:s|ed)?|adopt\w*|borrow\w*|derive[sd]? from|generali[sz]\w+|improve[sd]? (?:up)?on|modif(?:y|ie[sd])|(?:variant|version) of|(?<!the |as )follow(?:s|ed|ing)?(?![ -]up| by))\b/gi;
 const otherRelation =
-  /\b(?:unlike|like|in contrast|differs?|similar(?:ly)? to|us(?:e[sd]?|ing)|employ\w*|appl(?:y|ie[sd])|rel(?:y|ie[sd]) on|leverag\w+|implement\w*|compare[sd]?|consistent with|confirm\w*|replicate[sd]?)\b/i;
+  /\b(?:unlike|(?<!would )like|in contrast|contrasts|differs?|different from|similar(?:ly)? to|resembles?|as in|us(?:es?|ing)|(?<=\bwe (?:\w+ )?)used|employ\w*|appl(?:y|ie[sd])|rel(?:y|ie[sd]) on|leverag\w+|implement(?:s|ed)?|compare[sd]?|outperforms?|(?:consistent|agrees?|in line|in agreement) with|confirm\w*|(?<=\bwe )replicated?)\b/gi;
+/** Captions, formulas, and two sentences that ran together. */
+const debris = /^(?:Fig(?:ure|\.)|Table) \d+[:.]|[=≤≥∈^]|(?:\p{Ll}{4}|[)\]])\. \S|\] (?:The|We|In)\b/u;
+
+interface CitingSentence {
+  readonly text: string;
+  /** Where in the text the cited work is named, if that is known. */
+  readonly citedAt?: number;
+}
 
 /**
  * Takes a whole sentence of 7 to 55 words that speaks of the citing paper's own work, states a relation ("based on",
- * "unlike", "uses") and cites at most two works in any bracket. Descent beats other relations, then fewer cited works,
+ * "unlike", "uses") near the citation, and cites at most two works in any bracket. Descent beats other relations, then fewer cited works,
  * then the earlier sentence.
  * @param ownNames what the citing paper calls its work, such as "Raft"; they count like "we"
  * @returns undefined when no sentence is good enough to quote
  */
-export function chooseQuote<T extends { readonly text: string }>(
+export function chooseQuote<T extends CitingSentence>(
   sentences: readonly T[],
   ownNames: readonly string[] = [],
 ): T | undefined {
-  const scored = sentences.map((sentence) => ({ sentence, score: scoreOf(sentence.text.trim(), ownNames) }));
+  const scored = sentences.map((sentence) => ({ sentence, score: scoreOf(sentence, ownNames) }));
   return scored.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)[0]?.sentence;
 }
 
-function scoreOf(text: string, ownNames: readonly string[]): number {
-  if (!isWholeSentence(text)) return 0;
+function scoreOf({ text, citedAt }: CitingSentence, ownNames: readonly string[]): number {
+  if (!isWholeSentence(text.trim()) || debris.test(text)) return 0;
   if (!ownWork.test(text) && !ownNames.some((name) => name !== '' && text.includes(name))) return 0;
   const brackets = [...text.matchAll(/[[(]([^[\]()]*)[\])]/g)].map(([, inside]) => worksCited(inside!));
   if (brackets.some((count) => count > maxWorksCited)) return 0;
-  const relation = descent.test(text) ? 2 : Number(otherRelation.test(text));
+  const states = (words: RegExp) =>
+    [...text.matchAll(words)].some(({ index }) => isNear(text, index, citedAt ?? index));
+  const relation = states(descent) ? 2 : Number(states(otherRelation));
   const cited = brackets.reduce((sum, count) => sum + count, 0);
   return relation === 0 ? 0 : relation + 1 / Math.max(2, cited + 1);
+}
+
+/** In the same clause. */
+function isNear(text: string, one: number, other: number): boolean {
+  const between = text.slice(Math.min(one, other), Math.max(one, other));
+  return between.length <= maxDistance && !/(?<!\d);|, (?:but|so|although|while)\b/.test(between);
 }
 
 function isWholeSentence(text: string): boolean {

@@ -10,6 +10,8 @@ export interface PostedList {
   readonly text?: string | undefined;
   /** A file's content in base64, instead of a text. */
   readonly bytes?: string | undefined;
+  /** Several PDFs in base64, instead of a text. */
+  readonly pdfs?: readonly { readonly name: string; readonly bytes: string }[] | undefined;
   /** Where the list, or a paper, is to be fetched; instead of a text. */
   readonly url?: string | undefined;
   readonly format?: string | undefined;

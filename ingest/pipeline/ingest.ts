@@ -25,8 +25,10 @@ import { type Found, type LookUpRequest, lookUp } from './look-up.ts';
 import type { LeftOut } from './online/expansion-limit.ts';
 import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
+import { type FetchedPdfs, fetchPdfs, type PdfFetching } from './pdfs/fetch-pdfs.ts';
 import { withAllPdfsRead } from './pdfs/list-pdfs.ts';
 import { evidenceOfPdfs } from './pdfs/pdf-evidence.ts';
+import { countOffered, wantedByList } from './pdfs/wanted-pdfs.ts';
 import { updateLibrary } from './update-library.ts';
 
 export interface IngestRequest extends LookUpRequest, DecidedLists {
@@ -40,6 +42,8 @@ export interface IngestRequest extends LookUpRequest, DecidedLists {
   readonly isWatched?: boolean;
   /** For reading one PDF; 60 seconds unless given. */
   readonly pdfDeadlineMs?: number;
+  /** Also gets and reads the PDFs of the listed papers. */
+  readonly fetchPdfs?: PdfFetching | undefined;
 }
 
 export interface IngestReport extends Followed {
@@ -53,6 +57,10 @@ export interface IngestReport extends Followed {
   readonly left: LeftOut;
   /** PDFs that ran out of time, or whose host did not answer. The next run tries them again. */
   readonly pdfsToRetry?: number;
+  /** Present when the request had `fetchPdfs`. */
+  readonly fetchedPdfs?: FetchedPdfs;
+  /** Otherwise: listed papers without references that link a PDF. */
+  readonly pdfsOffered?: number;
 }
 
 export interface IngestOptions {
@@ -75,9 +83,34 @@ export async function ingest(stores: Stores, given: IngestRequest, options: Inge
   const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
   const formerItems = new Set(lists.given.flatMap((list) => formerItemsOf(list, request.lists)));
   const found = await lookUp(lists.given, { ...request, onFound, formerItems }, decisions, onEvent, signal);
-  const report = await storeFound(stores, request, found, options);
-  const pdfsToRetry = request.lists.reduce((sum, { pdfs }) => sum + (pdfs?.toRetry ?? 0), 0);
+  const stored = await storeFound(stores, request, found, options);
+  const report = { ...stored, ...(await followPdfLinks(stores, request, lists.given, found, options)) };
+  const notFetched = report.fetchedPdfs?.failed.filter(({ isTemporary }) => isTemporary).length ?? 0;
+  const pdfsToRetry = request.lists.reduce((sum, { pdfs }) => sum + (pdfs?.toRetry ?? 0), notFetched);
   return pdfsToRetry === 0 ? report : { ...report, pdfsToRetry };
+}
+
+/** Runs after the lists are stored, so that an interrupted download loses nothing. */
+async function followPdfLinks(
+  stores: Stores,
+  request: IngestRequest,
+  given: readonly ReadList[],
+  { online }: Found,
+  options: IngestOptions,
+): Promise<Partial<IngestReport>> {
+  const { library } = stores;
+  // Another writer may have taken a list's id before it was stored.
+  const stored = new Map(library.lists.all().map((list) => [list.origin, list]));
+  const lists = given.map((read) => ({ ...read, list: stored.get(read.list.origin) ?? read.list }));
+  if (request.fetchPdfs === undefined) {
+    const own = request.collections.length === 0 ? lists : [];
+    const pdfsOffered = own.reduce((sum, { list }) => sum + countOffered(library, list), 0);
+    return pdfsOffered === 0 ? {} : { pdfsOffered };
+  }
+  const wanted = lists.flatMap((list) => wantedByList(library, list));
+  const { evidence, fetchedPdfs } = await fetchPdfs(wanted, { ...request.fetchPdfs, ...options });
+  if (fetchedPdfs.read === 0) return { fetchedPdfs };
+  return { ...(await storeFound(stores, request, { ...evidence, online }, options)), fetchedPdfs };
 }
 
 /** The items that a list which grows line by line had before, unless they are given again. */

@@ -141,7 +141,9 @@ function withoutFragment(address: string): string {
 }
 
 /** A list that was sent with a name, which is all that it is known by. An address stands for the paper that it leads to. */
-export async function postedList({ name, text, bytes, url, format, adds }: PostedList): Promise<ListText> {
+export async function postedList({ name, text, bytes, url, format, adds, pdfs }: PostedList): Promise<ListText> {
+  if (pdfs !== undefined) return pdfList(pdfs.map((pdf) => ({ ...pdf, bytes: Buffer.from(pdf.bytes, 'base64') })));
+  if (format === 'pdfs' && bytes === undefined) throw new StemmaError('bad-input', `${name} is not a PDF.`);
   return {
     origin: `posted:${name}`,
     name,
@@ -178,7 +180,7 @@ async function decoded(
 ): Promise<Pick<ListText, 'text' | 'format' | 'encoding'>> {
   const format = word === undefined ? undefined : parseListFormat(word);
   const bytes = Buffer.from(content.buffer, content.byteOffset, content.byteLength);
-  if (isPdf(bytes) || hasPdfEnding(name)) return pdfList([{ name, bytes }]);
+  if (isPdf(bytes) || hasPdfEnding(name) || format === 'pdfs') return pdfList([{ name, bytes }]);
   const binary = binaryFormats.find(({ detect }) => detect(bytes));
   if (binary !== undefined) return { text: await binary.convert(bytes, name), format: binary.target };
   const { text, encoding } = decodeText(bytes, name, { charset });

@@ -11,7 +11,7 @@ import {
 } from '../../graph/model/identifiers.ts';
 import type { Author, PaperType, ReferencesStatus, StoredPaper } from '../../graph/model/paper.ts';
 import { typeOfPrintedVenue } from '../../graph/names/printed-venue.ts';
-import type { SourceRecord } from '../evidence.ts';
+import { pdfSource, type SourceRecord } from '../evidence.ts';
 import { isDecorated, withoutFormatting } from '../titles.ts';
 import type { Form } from './forms.ts';
 import { combineNotes, combinePrint } from './notes.ts';
@@ -44,9 +44,14 @@ export const listSource = 'list';
 
 const published: ReadonlySet<PaperType> = new Set(['article-journal', 'paper-conference', 'book', 'chapter', 'thesis']);
 
-/** Sources before what a reader's own list says; published before preprints and reports, longer reference lists first, then by key. */
+const sourceRanks = new Map([
+  [pdfSource, 0],
+  [listSource, 2],
+]);
+
+/** Sources, then a reader's own list, then PDFs; published before preprints and reports, longer reference lists first, then by key. */
 function byPreference(a: Form, b: Form): number {
-  const weight = ({ record }: Form) => (record!.source === listSource ? 0 : 2) + Number(published.has(record!.type));
+  const weight = ({ record }: Form) => (sourceRanks.get(record!.source) ?? 4) + Number(published.has(record!.type));
   const references = ({ record }: Form) => record!.reportedReferenceCount ?? 0;
   return weight(b) - weight(a) || references(b) - references(a) || (a.key < b.key ? -1 : 1);
 }
@@ -57,7 +62,7 @@ function fullPaper(
   preferred: Form,
   isOwned: (key: string) => boolean,
 ): StoredPaper {
-  const own = records.map(({ record }) => record!);
+  const own = withPdfsCompleted(records, forms);
   const first = own[0]!;
   const printed = forms.filter(
     (form) => form.record === undefined && form.comparable.compact === preferred.comparable.compact,
@@ -89,6 +94,31 @@ function fullPaper(
     ...combinePrint(own),
     ...combineNotes(own),
   };
+}
+
+/**
+ * A PDF seldom prints its venue, and its year may be that of the file. Other records, or else the references to the paper,
+ * know better.
+ */
+function withPdfsCompleted(records: readonly Form[], forms: readonly Form[]): SourceRecord[] {
+  const own = records.map(({ record }) => record!);
+  if (own.every(({ source }) => source !== pdfSource)) return own;
+  const isDated = own.some(({ source, year }) => source !== pdfSource && year !== null);
+  const strings = forms.filter(({ record }) => record === undefined);
+  const cited = strings.length === 0 ? undefined : stubPaper(strings, mostPrinted(strings), () => false);
+  return own.map((record) => {
+    if (record.source !== pdfSource) return record;
+    const year = isDated ? null : (cited?.year ?? record.year);
+    if (cited === undefined) return { ...record, year };
+    return {
+      ...record,
+      year,
+      venue: cited.venue,
+      type: record.type === 'document' && cited.venue !== null ? cited.type : record.type,
+      title: record.title === cited.title.toUpperCase() ? cited.title : record.title,
+      authors: cited.authors.length > record.authors.length ? cited.authors : record.authors,
+    };
+  });
 }
 
 function stubPaper(forms: readonly Form[], preferred: Form, isOwned: (key: string) => boolean): StoredPaper {

@@ -33,13 +33,13 @@ export interface RouteContext extends ServerContext {
   readonly signal: AbortSignal;
 }
 
-/** Text in another format than JSON; with a name, browsers save it as a file. */
+/** An answer in another format than JSON; with a name, browsers save it as a file. */
 export class FileReply {
-  readonly text: string;
+  readonly text: string | Buffer;
   readonly mediaType: string;
   readonly fileName: string | null;
 
-  constructor(text: string, mediaType: string, fileName: string | null) {
+  constructor(text: string | Buffer, mediaType: string, fileName: string | null) {
     this.text = text;
     this.mediaType = mediaType;
     this.fileName = fileName;

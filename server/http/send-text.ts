@@ -16,8 +16,8 @@ export class AnswerText {
   readonly fileName: string | null;
   #compressed: Promise<Buffer> | undefined;
 
-  constructor(text: string, mediaType: string, fileName: string | null) {
-    this.body = Buffer.from(text);
+  constructor(text: string | Buffer, mediaType: string, fileName: string | null) {
+    this.body = typeof text === 'string' ? Buffer.from(text) : text;
     this.mediaType = mediaType;
     this.fileName = fileName;
   }
@@ -38,7 +38,12 @@ export async function sendText(request: Request, response: Response, answer: Ans
   response.type(mediaType).vary('Accept-Encoding');
   // Of the text itself, so that an unchanged answer is not compressed to find out that it is unchanged.
   response.set('ETag', request.app.get('etag fn')(body));
-  if (body.length < compressedFrom || request.fresh || request.acceptsEncodings(['gzip', 'identity']) !== 'gzip') {
+  if (
+    body.length < compressedFrom ||
+    mediaType === 'application/pdf' ||
+    request.fresh ||
+    request.acceptsEncodings(['gzip', 'identity']) !== 'gzip'
+  ) {
     response.send(body);
     return;
   }

@@ -13,6 +13,7 @@ export type IngestTask =
   | { readonly kind: 'decisions'; readonly list: string }
   | { readonly kind: 'expand'; readonly paper: string; readonly citations: number; readonly references: boolean }
   | { readonly kind: 'remove'; readonly list: string; readonly prune: boolean }
+  | { readonly kind: 'pdf'; readonly paper: string }
   | { readonly kind: 'update' }
   | { readonly kind: 'demo'; readonly action: 'add' | 'remove' };
 

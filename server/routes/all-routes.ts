@@ -7,6 +7,7 @@ import { growRoutes } from './grow.ts';
 import { jobRoutes } from './jobs.ts';
 import { listRoutes } from './lists.ts';
 import { paperRoute, paperRoutes } from './papers.ts';
+import { pdfRoutes } from './pdfs.ts';
 import { questionRoutes } from './questions.ts';
 import { readRoutes } from './read.ts';
 import { readingOrderRoute } from './reading-order.ts';
@@ -20,6 +21,7 @@ export const allRoutes: readonly AnyRoute[] = [
   ...askRoutes,
   ...jobRoutes,
   ...growRoutes,
+  ...pdfRoutes,
   ...reviewRoutes,
   ...listRoutes,
   ...workspaceRoutes,

@@ -95,6 +95,12 @@ export const newListBody = z
       .max(maxEncodedList)
       .optional()
       .describe('A file of any format that is read, binary ones too, in base64'),
+    pdfs: z
+      .array(z.strictObject({ name: z.string().min(1).max(300), bytes: z.base64() }))
+      .min(1)
+      .max(1000)
+      .optional()
+      .describe('Several PDFs in base64. Like one in `bytes`, they join the list "My PDFs"'),
     url: z
       .url({ protocol: /^https?$/ })
       .max(2000)
@@ -103,7 +109,10 @@ export const newListBody = z
     format: z.enum(listFormats).optional(),
     adds: z.boolean().optional().describe('These lines of plain text come to those that the list of this name has'),
   })
-  .refine(({ text, bytes, url }) => [text, bytes, url].filter((given) => given !== undefined).length === 1, {
-    error: 'exactly one of text, bytes, url',
-  })
+  .refine(
+    ({ text, bytes, url, pdfs }) => [text, bytes, url, pdfs].filter((given) => given !== undefined).length === 1,
+    {
+      error: 'exactly one of text, bytes, url, pdfs',
+    },
+  )
   .meta({ id: 'NewList' });

@@ -1,8 +1,10 @@
 import request from 'supertest';
 import { describe, expect, it } from 'vitest';
 import { ingest } from '../../ingest/index.ts';
+import { textList } from '../../ingest/pipeline/list-input.ts';
 import { Jobs } from '../../server/index.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
+import { paperPdf } from '../support/make-pdf.ts';
 import { smallBibliography, smallList } from '../support/small-bibliography.ts';
 import { temporaryFolder, temporaryStores } from '../support/temporary-store.ts';
 import { parliament } from '../unit/graph/engine/small-graph.ts';
@@ -20,6 +22,8 @@ describe('the reference of routes', () => {
     await ingest(stores, { lists, collections: [smallBibliography()], sources: [smallBibliography()] });
     const jobs = new Jobs(async () => ({ done: true }));
     const home = await temporaryFolder();
+    const pdf = paperPdf({ title: 'The Part-Time Parliament', authors: 'Leslie Lamport', imprint: parliament });
+    await ingest(stores, { lists: [await textList(pdf, '-', 'a.pdf')], collections: [], sources: [], home });
     const { app } = await testServer({ stores, jobs, env: { STEMMA_HOME: home } });
     const job = jobs.start({ kind: 'decisions', list: 'distributed-systems' }, 'decisions');
     const { key } = stores.library.lists.entries('distributed-systems')[0]!;

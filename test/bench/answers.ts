@@ -8,6 +8,7 @@ import { readPapers, toTitledGraph } from './answers/benchmark-graph.ts';
 import { openField, planTopics, type Syllabus } from './answers/field.ts';
 import type { CpuTimes } from './answers/figures.ts';
 import { hasFile, readLines } from './answers/files.ts';
+import { measurePdfs } from './answers/from-pdfs.ts';
 import { findSources, joinByTitle, type NamedSources, planSources } from './answers/named-sources.ts';
 import {
   divideSurveys,
@@ -16,7 +17,7 @@ import {
   type SubjectFigures,
   type Survey,
 } from './answers/surveys.ts';
-import { type DescentFigures, type Evidence, findDescent } from './answers/withheld.ts';
+import { type DescentFigures, findDescent } from './answers/withheld.ts';
 import { load, loadSentence } from './machine.ts';
 
 const usage = `usage: STEMMA_CORPUS=… npm run bench:answers -- [--data FOLDER] [--json]
@@ -144,16 +145,25 @@ async function onField(folder: string): Promise<Row[]> {
       row(question, 'recall', found.recall, 0.75, of),
       row(question, 'pairs in the same order', found.order, null, of),
       ...cpuRows(question, found.cpu, of),
-      ...descentRows('metadata', await findDescent(field.engine.store, 'metadata')),
-      ...descentRows('mentions', await findDescent(field.engine.store, 'mentions')),
+      ...descentRows('Descent, labels and mentions withheld', await findDescent(field.engine.store, 'metadata')),
+      ...descentRows('Descent, labels withheld', await findDescent(field.engine.store, 'mentions')),
+      ...pdfRows(await measurePdfs(field, join(folder, '../pdfs'))),
     ];
   } finally {
     await field.close();
   }
 }
 
-function descentRows(evidence: Evidence, { links, inTree, asBranch, inPlan, planSize }: DescentFigures): Row[] {
-  const question = evidence === 'metadata' ? 'Descent, labels and mentions withheld' : 'Descent, labels withheld';
+function pdfRows(figures: Awaited<ReturnType<typeof measurePdfs>>): Row[] {
+  if (figures === null) return [];
+  return [
+    row('A folder of PDFs', 'mutual citations found', figures.found, null, `${figures.expected} citations`),
+    ...descentRows('A folder of PDFs, metadata alone', figures.metadata),
+    ...descentRows('A folder of PDFs, with text', figures.text),
+  ];
+}
+
+function descentRows(question: string, { links, inTree, asBranch, inPlan, planSize }: DescentFigures): Row[] {
   const of = `${links} model-labelled links`;
   return [
     row(question, "in the older paper's tree", inTree, null, of),

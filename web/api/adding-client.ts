@@ -14,7 +14,7 @@ export type Candidate = ReviewItem['candidates'][number];
 
 /** What the page reads of the report at the end of a job. */
 export interface JobReport {
-  readonly lists: readonly { readonly id: string; readonly title: string }[];
+  readonly lists: readonly { readonly id: string; readonly title: string; readonly warnings?: readonly string[] }[];
   readonly online: {
     readonly missing: readonly { readonly source: string; readonly detail: string }[];
     /** Questions that were not sent: the server is offline on purpose. */

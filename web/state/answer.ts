@@ -1,4 +1,5 @@
 /** What the map draws, in one shape for the field and for family trees. The list beside it is made from the same value. */
+import type { Quote } from '../../graph/model/citation.ts';
 import type { Paper } from '../api/client.ts';
 import type { Question } from './question.ts';
 
@@ -25,6 +26,7 @@ export interface AnswerCitation {
   readonly cited: string;
   /** How much the citing paper builds on the cited one: compares references of one paper; 0 where it is not known. */
   readonly strength: number;
+  readonly quote?: Quote;
 }
 
 export interface Answer {

@@ -1,6 +1,6 @@
 /** Why a paper stands where it does in a family tree, as a sentence for the picture and for the list beside it. Pure. */
 import { labelOf } from '../../graph/model/paper-label.ts';
-import type { Answer, AnswerPaper } from './answer.ts';
+import type { Answer, AnswerCitation, AnswerPaper } from './answer.ts';
 
 /** The reason says what the newer paper does with the older one, "it": "extends it: with logs", "mentions it 3 times". */
 const older = /^([^:;]*?)\bit\b/;
@@ -19,7 +19,16 @@ export function whyShown({ papers }: Pick<Answer, 'papers'>, item: AnswerPaper):
     : `${subject} and ${object}: ${item.why}`;
 }
 
-/** The same under the paper's own name: "extends PNUTS: …", "Dynamo extends it: …". */
+/** The citation between a paper and its parent, if it has a quotation. */
+export function quotedBranch(
+  { citations }: Pick<Answer, 'citations'>,
+  { paper, parent, side }: AnswerPaper,
+): AnswerCitation | undefined {
+  const [from, to] = side === 'older' ? [parent, paper.id] : [paper.id, parent];
+  return citations.find(({ citing, cited, quote }) => quote !== undefined && citing === from && cited === to);
+}
+
+/** `whyShown` under the paper's own name: "extends PNUTS: …", "Dynamo extends it: …". */
 export function whyListed({ papers }: Pick<Answer, 'papers'>, { parent, side, why }: AnswerPaper): string | null {
   const above = papers.find(({ paper }) => paper.id === parent)?.paper;
   if (why === null || above === undefined || !older.test(why)) return why;

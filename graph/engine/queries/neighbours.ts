@@ -41,8 +41,15 @@ export async function neighboursOf(
     const neighbour = papers.get(citation[other]);
     if (neighbour === undefined) return [];
     const says = citationInWords(citation);
-    const { sources } = citation;
-    return [{ ...toPaper(neighbour, neighbour.counts), sources, ...(says === undefined ? {} : { says }) }];
+    const { sources, quote } = citation;
+    return [
+      {
+        ...toPaper(neighbour, neighbour.counts),
+        sources,
+        ...(says === undefined ? {} : { says }),
+        ...(quote && { quote }),
+      },
+    ];
   });
   return { items, next: found.next };
 }

@@ -41,11 +41,15 @@ export interface CheckReport {
   readonly unchecked: readonly { readonly url: string; readonly why: string; readonly didAnswer: boolean }[];
 }
 
+/** Nobody wrote the titles, years and links of a folder of PDFs, so nobody can correct them. */
+const folderKinds: readonly FindingKind[] = ['retracted', 'published', 'missing'];
+
 /** @returns what was found, and what nobody could say */
 export async function checkList({ library, graph }: Stores, request: CheckRequest): Promise<CheckReport> {
   const list = new CheckedList(library, request.list);
+  const isFolder = list.entries[0]?.item.mentions[0]?.pdfRecord !== undefined;
   const isWanted = (...kinds: readonly FindingKind[]) =>
-    request.kinds === undefined || kinds.some((kind) => request.kinds?.includes(kind));
+    kinds.some((kind) => (request.kinds?.includes(kind) ?? true) && (!isFolder || folderKinds.includes(kind)));
   const asksLinks = request.links !== null && isWanted('dead-link', 'moved-link');
   const answers = asksLinks ? await askLinks(addressesOf(list), request.links ?? {}) : new Map();
   const withdrawn = isWanted('retracted') ? await withdrawnNow(list, request) : new Map<string, string>();
@@ -70,6 +74,7 @@ export async function checkList({ library, graph }: Stores, request: CheckReques
     list: { id, title },
     findings: findings
       .filter(({ kind }) => isWanted(kind))
+      .map((finding) => (list.list.format === 'pdfs' ? { ...finding, edits: [] } : finding))
       .sort((a, b) => (a.line ?? Number.POSITIVE_INFINITY) - (b.line ?? Number.POSITIVE_INFINITY) || 0),
     online,
     notLookedUp: open.length - asked.length,

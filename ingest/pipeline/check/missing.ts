@@ -14,11 +14,11 @@ const mostShown = 10;
 const mostCitations = 100_000;
 
 /**
- * The most cited first.
+ * The most cited first; in a folder of PDFs, mentions add weight.
  * @param misspelt papers that open lines name
  */
 export async function missing(
-  { list, entries }: CheckedList,
+  { list, entries, library }: CheckedList,
   graph: GraphStore,
   misspelt: readonly { readonly title: string }[] = [],
 ): Promise<Finding[]> {
@@ -29,15 +29,23 @@ export async function missing(
   const perhapsListed = new Set(near.map(({ id }) => id));
   const { citations } = await graph.expand([...listed], 'references', { limit: mostCitations });
   const withReferences = new Set(citations.map(({ citing }) => citing)).size;
-  const citing = new Map<string, number>();
-  for (const { cited } of citations)
-    if (!listed.has(cited) && !perhapsListed.has(cited)) citing.set(cited, (citing.get(cited) ?? 0) + 1);
+  const citing = new Map<string, { count: number; mentions: number }>();
+  const counted = list.format === 'pdfs' ? library.papers.connected([...listed]).citations : [];
+  const mentionsOf = new Map(counted.map((each) => [`${each.citing} ${each.cited}`, each.mentions]));
+  for (const { citing: from, cited } of citations) {
+    if (listed.has(cited) || perhapsListed.has(cited)) continue;
+    const sum = citing.get(cited) ?? { count: 0, mentions: 0 };
+    citing.set(cited, { count: sum.count + 1, mentions: sum.mentions + (mentionsOf.get(`${from} ${cited}`) ?? 1) });
+  }
+  // A folder is no curated list: it often spans several topics, so no share is asked of it.
+  const threshold = Math.max(leastCiting, list.format === 'pdfs' ? 0 : leastShare * withReferences);
+  const weight = ({ count, mentions }: { count: number; mentions: number }) => Math.sqrt(count * mentions);
   const most = [...citing]
-    .filter(([, count]) => count >= Math.max(leastCiting, leastShare * withReferences))
-    .sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1));
+    .filter(([, sum]) => sum.count > 1 && weight(sum) >= threshold)
+    .sort((a, b) => weight(b[1]) - weight(a[1]) || (a[0] < b[0] ? -1 : 1));
   const papers = await graph.papers(most.map(([id]) => id));
   return most
-    .flatMap(([id, count]): Finding[] => {
+    .flatMap(([id, { count, mentions }]): Finding[] => {
       const paper = papers.get(id);
       if (paper === undefined || paper.retracted === true || paper.type === 'webpage') return [];
       if (isMentioned(list.text, paper) || named.has(fold(paper.title))) return [];
@@ -48,7 +56,7 @@ export async function missing(
           kind: 'missing',
           line: null,
           subject: describePaper(paper),
-          reason: `${count} of the ${withReferences} papers of the list whose references are known cite it`,
+          reason: `${count} of the ${withReferences} papers of the list whose references are known cite it${mentions > count ? `, with ${mentions} mentions` : ''}`,
           certainty: 'open',
           proposal: address ? `add it: ${address}` : 'add it',
           edits: [],

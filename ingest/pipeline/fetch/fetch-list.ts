@@ -1,6 +1,6 @@
 /**
  * A list by its address: public addresses over https unless the caller allows more, each redirect checked like the first
- * address, within a time and a size, and only what can be text. The environment's proxy is honored.
+ * address, within a time and a size, and only what can be text or a PDF. The environment's proxy is honored.
  */
 
 import { isIP } from 'node:net';
@@ -32,6 +32,8 @@ export interface FetchOptions {
   /** Where a page's list lies; GitHub's and GitLab's pages become raw unless given. */
   readonly rawAddresses?: (url: string) => RawAddresses;
   readonly network?: Network;
+  /** The `Accept` header; text unless given. */
+  readonly accept?: string;
   readonly userAgent?: string;
   readonly signal?: AbortSignal;
 }
@@ -49,7 +51,7 @@ export interface FetchedList {
 
 const mostRedirects = 5;
 const readable =
-  /^(?:text\/|application\/(?:.*(?:json|xml|bibtex|research-info|markdown|x-tex|yaml)|octet-stream$|x-download$))|^$/;
+  /^(?:text\/|application\/(?:.*(?:json|xml|bibtex|research-info|markdown|x-tex|yaml|pdf|download)))|\/octet-stream$|^$/;
 
 interface Limits extends FetchOptions {
   readonly permits: Permits;
@@ -91,7 +93,10 @@ async function fetchOne(
   ways: Ways,
   mayBeMissing: boolean,
 ): Promise<Omit<FetchedList, 'name'> | null> {
-  const headers = { accept: 'text/markdown, text/plain;q=0.9, */*;q=0.5', 'user-agent': limits.userAgent ?? 'Stemma' };
+  const headers = {
+    accept: limits.accept ?? 'text/markdown, text/plain;q=0.9, */*;q=0.5',
+    'user-agent': limits.userAgent ?? 'Stemma',
+  };
   const check = (next: URL) => checkHost(checkAddress(next.href, limits), limits.permits, limits.network);
   const { response, url } = await follow(address, { headers, signal: limits.deadline }, { ways, mostRedirects, check });
   if (response.status === 404 && mayBeMissing) {

@@ -43,6 +43,7 @@ function quotation(body: BodyText, { start, end }: Sentence, position: number, m
         .slice(start, limit)
         .replace(/([.,;]?)⟦(\[[^⟧]*\])⟧/g, ' $2$1')
         .replace(/(?<!\d)((?<!\bal)[.,;]|) ?⟦([\d\s,–-]+)⟧/g, isSuperscript ? ' [$2]$1' : '$&')
+        .replace(/(?<=[.,;:])⟦\d⟧/g, '')
         .replace(/⟦(?=[\d−-])/g, '^'),
     );
   return { text: textUpTo(end), citedAt: textUpTo(position).length, page: spanAt(body, start).page };

@@ -50,7 +50,7 @@ function unheadedKeys(lines: readonly Line[]): Cut[] {
 
 function scoreLabelled(entries: Cut, hasHeading: boolean): ReferenceList {
   const dated = entries.filter((entry) => isDated(textOf(entry))).length;
-  if (hasHeading) return { entries, score: labelWeight * (dated + 0.5 * (entries.length - dated)) };
+  if (hasHeading && dated > 0) return { entries, score: labelWeight * (1 + dated + 0.5 * (entries.length - dated)) };
   // Footnotes and affiliations are numbered too.
   const named = entries.map(textOf).filter((text) => isDated(text) && startsLikeName.test(text.trim())).length;
   return { entries, score: named >= Math.max(3, 0.5 * entries.length) ? labelWeight * named : 0 };

@@ -2,7 +2,7 @@
 import { fold } from '../../../graph/model/folding.ts';
 import { hasGivenName, namesIn } from './front-matter.ts';
 import type { LineJoiner } from './join-lines.ts';
-import { isBelow, type Line, type Page, plain } from './lines.ts';
+import { isBelow, type Line, type Page, plain, usualSize } from './lines.ts';
 
 export interface TitleBlock {
   readonly text: string;
@@ -15,6 +15,7 @@ const topShare = 0.62;
 
 /** Candidates for the title, the likeliest first. */
 export function titleBlocks(pages: readonly Page[], statedTitle: string, joiner: LineJoiner): TitleBlock[] {
+  const bodySize = usualSize(pages.slice(0, 5).flatMap(({ lines }) => lines));
   const stated = letters(statedTitle);
   return pages
     .filter(({ lines }) => lines.length > 0)
@@ -23,6 +24,8 @@ export function titleBlocks(pages: readonly Page[], statedTitle: string, joiner:
       const blocks = blocksOf(page).map((lines) => ({ lines, text: titleText(lines, joiner) }));
       const scored = blocks
         .filter(({ text }) => letters(text).length >= 4 && text.length < 350 && !banner.test(fold(text)))
+        // Behind a cover sheet, a title is larger than the text around it.
+        .filter(({ lines }) => at === 0 || sizeOf(lines[0]!) > 1.1 * bodySize)
         .map((block) => ({ block, score: prominence(block, page, stated) }));
       return scored
         .sort((a, b) => b.score - a.score)

@@ -26,9 +26,14 @@ export interface DescentFigures {
   readonly planSize: number;
 }
 
-export async function findDescent(store: GraphStore, evidence: Evidence): Promise<DescentFigures> {
+/** @param labelled the citations with labels, if the store has none itself */
+export async function findDescent(
+  store: GraphStore,
+  evidence: Evidence,
+  labelled?: readonly Citation[],
+): Promise<DescentFigures> {
   const citations = await all(store.influences());
-  const links = citations.filter(({ how }) => how !== undefined && descentKinds.has(how));
+  const links = (labelled ?? citations).filter(({ how }) => how !== undefined && descentKinds.has(how));
   const loaded = await withheldGraph(store, evidence === 'mentions' ? citations : []);
   const parents = new Map<string, ReadonlyMap<string, string | null>>();
   for (const id of new Set(links.map(({ cited }) => cited))) {

@@ -1,6 +1,6 @@
 /** One list that is being added: its lines while they are looked up, then in groups, with what needs a person first. */
 import { useRef } from 'preact/hooks';
-import type { Decision } from '../../api/adding-client.ts';
+import type { Decision, JobReport } from '../../api/adding-client.ts';
 import type { Entry } from '../../api/client.ts';
 import {
   type AddedList,
@@ -88,6 +88,7 @@ function Groups({
   const { actions } = useExplorer();
   const groups = useRef<HTMLDivElement>(null);
   const incomplete = notLookedUp(list.job?.report);
+  const warnings = (list.job?.report as JobReport | null)?.lists[0]?.warnings ?? [];
   const fresh = found.filter(({ isNew }) => isNew).length;
   const settle = async (entry: Entry, decision: Omit<Decision, 'key'>, said: string) => {
     await adding.decide(listId, { key: entry.key, ...decision });
@@ -103,6 +104,11 @@ function Groups({
   return (
     <div ref={groups} tabIndex={-1}>
       {incomplete !== null && <p class="added-incomplete">{incomplete}</p>}
+      {warnings.map((warning) => (
+        <p key={warning} class="added-incomplete" dir="auto">
+          {warning}
+        </p>
+      ))}
       {open.length > 0 && (
         <section>
           <h4 class="is-open">

@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import { droppedFiles } from './dropped-files.ts';
-import { fileList, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
+import { fileLists, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
 
 interface Props {
   readonly adding: Adding;
@@ -35,7 +35,7 @@ export function AddingForm({ adding, text }: Props) {
   const addFiles = async (files: Iterable<File>) => {
     failure.value = null;
     try {
-      await adding.add(await Promise.all([...files].map(fileList)));
+      for await (const lists of fileLists([...files])) await adding.add(lists);
     } catch (error) {
       failure.value = error instanceof Error ? error.message : String(error);
     }
@@ -101,7 +101,7 @@ export function AddingForm({ adding, text }: Props) {
             }}
           />
         </label>
-        <span class="muted">or drop them on the page</span>
+        <span class="muted">or drop lists and PDFs on the page</span>
       </div>
       {failure.value !== null && (
         <p class="failure" role="alert">

@@ -1,7 +1,7 @@
 /** From what a person pasted or dropped to the lists that are sent. */
 
 import { parsePaperIdentifier } from '../../../graph/model/identifiers.ts';
-import { checkListSize } from '../../../graph/model/input-limits.ts';
+import { checkListSize, maxListBytes } from '../../../graph/model/input-limits.ts';
 import type { NewList } from '../../api/adding-client.ts';
 
 /** The list to which papers come that are added one by one. */
@@ -43,8 +43,28 @@ function isFew(text: string): boolean {
   return !structured.test(text) && text.split('\n').filter((line) => line.trim() !== '').length <= fewLines;
 }
 
+/** What one request can carry beside the names of its files. */
+const maxUploadBytes = 0.98 * maxListBytes;
+
+/** Each file is a list, except for PDFs: they go together, in as few requests as their size allows. */
+export async function* fileLists(files: readonly File[]): AsyncGenerator<NewList[]> {
+  const isPdf = ({ name, size }: File) => /\.pdf$/i.test(name) && size <= maxUploadBytes;
+  const batches: File[][] = [];
+  let room = -1;
+  for (const file of files.filter(isPdf)) {
+    if (file.size > room) {
+      batches.push([]);
+      room = maxUploadBytes;
+    }
+    batches.at(-1)!.push(file);
+    room -= file.size;
+  }
+  yield Promise.all(files.filter((file) => !isPdf(file)).map(fileList));
+  for (const batch of batches) yield [{ name: 'My PDFs', adds: true, pdfs: await Promise.all(batch.map(fileList)) }];
+}
+
 /** A file as it is: the server tells its encoding. */
-export function fileList(file: File): Promise<NewList> {
+function fileList(file: File): Promise<{ name: string; bytes: string }> {
   return new Promise((resolve, reject) => {
     checkListSize(file.name, file.size);
     const reader = new FileReader();

@@ -6,6 +6,7 @@ import { stemmaOf } from '../../views/stemma/question.ts';
 import { FetchCiters, FetchReferences } from '../growing/fetch-more.tsx';
 import { calledName, referencesKnown, saidBy } from '../paper-words.ts';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
+import { type Quoted, QuoteLink } from './pdf-links.tsx';
 
 export function Leans({ details }: { readonly details: PaperDetails }) {
   const { leans } = useExplorer();
@@ -14,6 +15,7 @@ export function Leans({ details }: { readonly details: PaperDetails }) {
       <OneWay
         title="What it builds on"
         line="older"
+        id={details.id}
         count={details.counts.references}
         coverage={<FetchReferences paper={details} known={`${referencesKnown(details)}.`} />}
         papers={leans.value?.references ?? []}
@@ -22,6 +24,7 @@ export function Leans({ details }: { readonly details: PaperDetails }) {
       <OneWay
         title="What builds on it"
         line="newer"
+        id={details.id}
         count={details.counts.citations}
         coverage={<FetchCiters paper={details} />}
         papers={leans.value?.citations ?? []}
@@ -32,6 +35,8 @@ export function Leans({ details }: { readonly details: PaperDetails }) {
 }
 
 interface OneWayProps {
+  /** Of the open paper. */
+  readonly id: string;
   readonly title: string;
   /** How the picture draws the lines to these papers. */
   readonly line: 'older' | 'newer';
@@ -41,7 +46,7 @@ interface OneWayProps {
   readonly question: ReturnType<typeof stemmaOf>;
 }
 
-function OneWay({ title, line, count, coverage, papers, question }: OneWayProps) {
+function OneWay({ id, title, line, count, coverage, papers, question }: OneWayProps) {
   const { actions } = useExplorer();
   return (
     <section>
@@ -62,14 +67,18 @@ function OneWay({ title, line, count, coverage, papers, question }: OneWayProps)
       {coverage}
       <ul>
         {papers.map((paper) => (
-          <Lean key={paper.id} paper={paper} />
+          <Lean
+            key={paper.id}
+            paper={paper}
+            ends={line === 'older' ? { citing: id, cited: paper.id } : { citing: paper.id, cited: id }}
+          />
         ))}
       </ul>
     </section>
   );
 }
 
-function Lean({ paper }: { readonly paper: Neighbour }) {
+function Lean({ paper, ends }: { readonly paper: Neighbour; readonly ends: Quoted }) {
   const { actions } = useExplorer();
   return (
     <li>
@@ -89,6 +98,7 @@ function Lean({ paper }: { readonly paper: Neighbour }) {
           </span>
         )}
       </button>
+      {paper.quote !== undefined && <QuoteLink {...ends} quote={paper.quote} />}
     </li>
   );
 }

@@ -4,6 +4,7 @@ import { useExplorer } from '../../state/context.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { CopyBibtex } from '../copy-bibtex.tsx';
 import { count, identifierLinks, readingAddresses } from '../paper-words.ts';
+import { ownPdfUrl, ReadThePaper } from './pdf-links.tsx';
 
 export function PaperActions({ details }: { readonly details: PaperDetails }) {
   const { state, papersRead, actions, offers } = useExplorer();
@@ -31,6 +32,7 @@ export function PaperActions({ details }: { readonly details: PaperDetails }) {
             {says.replace('…', 'it')}
           </button>
         ))}
+      <ReadThePaper details={details} />
       <label class="paper-read">
         <input
           type="checkbox"
@@ -44,7 +46,7 @@ export function PaperActions({ details }: { readonly details: PaperDetails }) {
 }
 
 function ReadIt({ details, label = 'Read it' }: { readonly details: PaperDetails; readonly label?: string }) {
-  const address = readingAddresses(details)[0] ?? identifierLinks(details.identifiers)[0]?.href;
+  const address = ownPdfUrl(details) ?? readingAddresses(details)[0] ?? identifierLinks(details.identifiers)[0]?.href;
   if (address === undefined) return null;
   const { pages } = details;
   return (

@@ -8,6 +8,7 @@ import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { printNumber } from '../../state/print-number.ts';
 import { ListedMark } from '../listed-mark.tsx';
+import { type Quoted, QuoteLink } from '../paper/pdf-links.tsx';
 import { calledName, titleBeside } from '../paper-words.ts';
 import { ClusterDot } from './cluster-dot.tsx';
 
@@ -15,6 +16,8 @@ export interface ListedPaper {
   readonly paper: Paper;
   /** What is said of it here; null for its title. */
   readonly says: string | null;
+  /** The citation that `says` describes. */
+  readonly quoted?: Quoted | undefined;
   readonly isListed?: boolean;
 }
 
@@ -73,7 +76,7 @@ interface RowProps extends ListedPaper {
   readonly onFocus: () => void;
 }
 
-function Row({ paper, says, isListed, isTabStop, onFocus }: RowProps) {
+function Row({ paper, says, quoted, isListed, isTabStop, onFocus }: RowProps) {
   const { state, actions } = useExplorer();
   const isSelected = state.value.selected.includes(paper.id);
   const name = calledName(paper);
@@ -111,6 +114,7 @@ function Row({ paper, says, isListed, isTabStop, onFocus }: RowProps) {
           </span>
         )}
       </button>
+      {quoted !== undefined && <QuoteLink {...quoted} isTabStop={isTabStop} />}
       <input
         type="checkbox"
         class="paper-tick"

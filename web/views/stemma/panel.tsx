@@ -13,7 +13,7 @@ import type { Answer } from '../../state/answer.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { isSystemId } from '../../state/system-id.ts';
-import { whyListed } from '../../state/why-shown.ts';
+import { quotedBranch, whyListed } from '../../state/why-shown.ts';
 import { mostPapers, type StemmaQuestion, stemmaKind, stemmaOf } from './question.ts';
 import { StemmaControls } from './stemma-controls.tsx';
 
@@ -40,6 +40,7 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
           paper: each.paper,
           isListed: each.listed === true,
           says: whyListed(answer, each),
+          quoted: quotedBranch(answer, each),
         }));
   return (
     <>

@@ -36,8 +36,10 @@ function passingIn(answers: readonly StemmaAnswer[], direction: StemmaAnswer['qu
   return answers.find(({ query }) => query.direction === direction)?.inPassing ?? 0;
 }
 
-function distinctCitations(citations: readonly Pick<Citation, 'citing' | 'cited'>[]): AnswerCitation[] {
-  const byKey = new Map(citations.map(({ citing, cited }) => [`${citing}\n${cited}`, { citing, cited }]));
+function distinctCitations(citations: readonly Pick<Citation, 'citing' | 'cited' | 'quote'>[]): AnswerCitation[] {
+  const byKey = new Map(
+    citations.map(({ citing, cited, quote }) => [`${citing}\n${cited}`, { citing, cited, ...(quote && { quote }) }]),
+  );
   return [...byKey.values()].map((citation) => ({ ...citation, strength: 0 }));
 }
 

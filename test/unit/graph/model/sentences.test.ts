@@ -18,6 +18,8 @@ test.each([
   ['a sentence that was cut', 'We extend the well-known method of Lamport et al.'],
   ['a range of works', 'We build on a long line of earlier work [3–9].'],
   ['three works by name', 'We build on earlier work (Abel, 1999; Bohr, 2001; Curie, 2004a).'],
+  ['a caption', 'Figure 3: Throughput when we use the cache of [3] in every run.'],
+  ['two sentences that ran together', 'Throughput of inserts. this section, we use the cache of [3].'],
   ['a sentence about others', 'Chubby is based on the protocol described in [3].'],
   ['a sentence without a relation', 'We refer the interested reader to the survey [3].'],
 ])('does not quote %s', (_, text) => expect(quoted([text])).toBeUndefined());
@@ -25,6 +27,11 @@ test.each([
 test("takes the citing paper's own name for 'we'", () => {
   const text = 'Chubby is based on the protocol described in [3].';
   expect(quoted([text], ['Chubby'])).toBe(text);
+});
+
+test('does not quote a relation to something else in the sentence', () => {
+  const text = 'We use three categories of towns, but growth is more complex than that [4].';
+  expect(chooseQuote([{ text, citedAt: text.indexOf('[') }])).toBeUndefined();
 });
 
 const background = 'Bacteria defend themselves against viruses in many ways.';

@@ -15,7 +15,7 @@ const pages: Record<string, RequestListener> = {
   '/typed': (_, response) => response.setHeader('content-type', 'application/x-bibtex').end('@misc{b, title={X Y}}'),
   '/latin': (_, response) =>
     response.setHeader('content-type', 'text/plain; charset=iso-8859-7').end(Buffer.from([0xe1, 0xe2, 0x20, 0xe3])),
-  '/paper.pdf': (_, response) => response.setHeader('content-type', 'application/pdf').end('%PDF-1.4'),
+  '/logo.gif': (_, response) => response.setHeader('content-type', 'image/gif').end('GIF89a'),
   '/away': (_, response) => response.writeHead(302, { location: '/list.md' }).end(),
   '/inside': (_, response) => response.writeHead(302, { location: 'http://10.0.0.1/list.md' }).end(),
   '/metadata': (_, response) => response.writeHead(307, { location: 'http://169.254.169.254/latest/' }).end(),
@@ -132,7 +132,7 @@ describe('what is not fetched', () => {
   });
 
   it.each([
-    ['a PDF file by its type', '/paper.pdf', 'bad-input', /application\/pdf; expected a reading list/],
+    ['an image by its type', '/logo.gif', 'bad-input', /image\/gif; expected a reading list/],
     ['nothing', '/none', 'not-found', /There is nothing at/],
   ])('%s is told as what it is', async (_name, path, code, message) => {
     const refusal = await fetchedList(`${base}${path}`, here).catch((error: unknown) => error);

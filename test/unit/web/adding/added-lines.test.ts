@@ -64,7 +64,7 @@ describe('the lines of a list that was added', () => {
 });
 
 it('the share of a job that is done never falls from stage to stage', () => {
-  const stages = ['read', 'resolve', 'look-up', 'search', 'expand', 'merge', 'store'] as const;
+  const stages = ['pdfs', 'read', 'resolve', 'look-up', 'search', 'expand', 'merge', 'store', 'fetch-pdfs'] as const;
   const shares = stages.flatMap((stage, at) =>
     [0, 1, 2].map((done) => {
       const progress = [
