@@ -202,7 +202,7 @@ export default {
     ),
     border(
       'state-knows-no-view',
-      '^web/(state|api)/',
+      '^web/(state|api|questions)/',
       '^web/(views|map|panels|layouts|theme|app|main)',
       'What is asked does not depend on how the answer is shown.',
     ),
@@ -210,15 +210,13 @@ export default {
       'panels-know-no-map',
       '^web/panels/',
       '^web/(views|map|app|main)',
-      'Panels and map know each other through the explorer alone. Of the views, questions that can be asked.',
-      '^web/views/[^/]+/question\\.ts$',
+      'Panels and map know each other through the explorer alone.',
     ),
     border(
       'map-knows-no-panels',
       '^web/map/',
       '^web/(views|panels|app|main)',
-      'Panels and map know each other through the explorer alone. Of the views, questions that can be asked.',
-      '^web/views/[^/]+/question\\.ts$',
+      'Panels and map know each other through the explorer alone.',
     ),
     border('theme-stands-alone', '^web/theme/', '^web/(?!theme/)', 'Colors are chosen before anything is shown.'),
     border(
@@ -256,8 +254,9 @@ export default {
     {
       name: 'no-unresolvable',
       severity: 'error',
-      comment: 'An import that leads nowhere.',
-      from: {},
+      comment:
+        'An import that leads nowhere. The program of the install test is compiled against the installed package.',
+      from: { pathNot: '^test/install/program\\.ts$' },
       to: { couldNotResolve: true },
     },
     {

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { summaryInWords } from '../../graph/model/summary.ts';
 import type { Paper } from '../api/client.ts';
-import { count } from '../panels/paper-words.ts';
+import { count } from '../state/paper-words.ts';
 
 export interface TipPlace {
   readonly x: number;

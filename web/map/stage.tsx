@@ -2,12 +2,12 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { StageSize } from '../layouts/scene.ts';
+import { drawnOf, listOf } from '../questions/list.ts';
+import { withOpened } from '../questions/stemma.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
 import type { Question, Shown } from '../state/question.ts';
 import { theme } from '../theme/theme-switch.tsx';
-import { drawnOf, listOf } from '../views/list/question.ts';
-import { withOpened } from '../views/stemma/question.ts';
 import { Legend } from './legend.tsx';
 import { makeModel } from './make-model.ts';
 import { onMapKey } from './map-keys.ts';

@@ -1,7 +1,7 @@
 /** A paper's name as a button that opens it; the map shows which paper the pointer or the focus is on. */
 import type { Paper } from '../api/client.ts';
 import { useExplorer } from '../state/context.ts';
-import { calledName, factsLine, namedTitle } from './paper-words.ts';
+import { calledName, factsLine, namedTitle } from '../state/paper-words.ts';
 
 interface Props {
   readonly paper: Paper;

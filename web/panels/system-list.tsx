@@ -1,7 +1,7 @@
 /** Systems that people run: what each is, and who says that it comes from the subject. */
 import type { SystemsAnswer } from '../api/client.ts';
 import { useExplorer } from '../state/context.ts';
-import { webAddress } from './paper-words.ts';
+import { webAddress } from '../state/paper-words.ts';
 
 /** What a system is, and what it takes from where. */
 export function SystemItself({ system }: { readonly system: NonNullable<SystemsAnswer['system']> }) {

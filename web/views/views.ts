@@ -4,16 +4,16 @@
  */
 import type { ComponentType } from 'preact';
 import { Stage } from '../map/stage.tsx';
+import { compareKind } from '../questions/compare.ts';
+import { fieldKind } from '../questions/field.ts';
+import { listKind } from '../questions/list.ts';
+import { pathKind } from '../questions/path.ts';
+import { planKind } from '../questions/plan.ts';
+import { stemmaKind } from '../questions/stemma.ts';
 import type { Kind, Question, Shown } from '../state/question.ts';
-import { compareKind } from './compare/question.ts';
 import { FieldPanel } from './field/panel.tsx';
-import { fieldKind } from './field/question.ts';
 import { ListPanel } from './list/panel.tsx';
-import { listKind } from './list/question.ts';
-import { pathKind } from './path/question.ts';
-import { planKind } from './plan/question.ts';
 import { StemmaPanel } from './stemma/panel.tsx';
-import { stemmaKind } from './stemma/question.ts';
 
 export interface View {
   readonly kind: Kind;

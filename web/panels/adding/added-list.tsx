@@ -12,7 +12,7 @@ import {
 } from '../../state/added-lines.ts';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
-import { calledName, count } from '../paper-words.ts';
+import { calledName, count } from '../../state/paper-words.ts';
 import { WorkspaceOffer } from '../workspaces/workspace-offer.tsx';
 import { OpenLine } from './open-line.tsx';
 

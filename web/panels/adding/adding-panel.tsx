@@ -2,13 +2,13 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { createAddingApi } from '../../api/adding-client.ts';
+import { listOf } from '../../questions/list.ts';
+import { stemmaOf } from '../../questions/stemma.ts';
 import { type AddedList, groupsOf, ownLines } from '../../state/added-lines.ts';
 import { type Adding, createAdding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Explorer } from '../../state/explorer.ts';
-import { listOf } from '../../views/list/question.ts';
-import { stemmaOf } from '../../views/stemma/question.ts';
-import { count } from '../paper-words.ts';
+import { count } from '../../state/paper-words.ts';
 import { TokenForm } from '../token-form.tsx';
 import { AddedListView } from './added-list.tsx';
 import { AddingForm } from './adding-form.tsx';

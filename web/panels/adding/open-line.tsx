@@ -4,8 +4,8 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Candidate, Decision } from '../../api/adding-client.ts';
 import type { Entry, Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
+import { authorsLine, calledName } from '../../state/paper-words.ts';
 import { entryReason } from '../lists/entry-words.ts';
-import { authorsLine, calledName } from '../paper-words.ts';
 import { useLoaded } from '../use-loaded.ts';
 
 type Settle = (entry: Entry, decision: Omit<Decision, 'key'>, said: string) => Promise<void>;

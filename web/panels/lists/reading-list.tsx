@@ -1,12 +1,12 @@
 /** A reading list line by line: what was found, what needs the reader, and why. Nothing of a list is left out. */
 import { type Signal, useSignal } from '@preact/signals';
 import type { Entry, ListWithEntries } from '../../api/client.ts';
+import { listOf } from '../../questions/list.ts';
+import { planOf } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
-import { listOf } from '../../views/list/question.ts';
-import { planOf } from '../../views/plan/question.ts';
+import { webAddress } from '../../state/paper-words.ts';
 import { Choice } from '../choice.tsx';
 import { PaperButton } from '../paper-button.tsx';
-import { webAddress } from '../paper-words.ts';
 import {
   choiceWords,
   countByStatus,

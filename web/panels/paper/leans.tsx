@@ -1,10 +1,10 @@
 /** On whom the paper leans most and who leans most on it, each with what it takes; the rest is one question away. */
 import type { ComponentChildren } from 'preact';
 import type { Neighbour, PaperDetails } from '../../api/client.ts';
+import { stemmaOf } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
-import { stemmaOf } from '../../views/stemma/question.ts';
+import { calledName, referencesKnown, saidBy } from '../../state/paper-words.ts';
 import { FetchCiters, FetchReferences } from '../growing/fetch-more.tsx';
-import { calledName, referencesKnown, saidBy } from '../paper-words.ts';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
 import { type Quoted, QuoteLink } from './pdf-links.tsx';
 

@@ -1,9 +1,9 @@
 /** Where to read the open paper, what can be asked about it, its BibTeX, and the selection. */
 import type { PaperDetails } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
+import { count, identifierLinks, readingAddresses } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { CopyBibtex } from '../copy-bibtex.tsx';
-import { count, identifierLinks, readingAddresses } from '../paper-words.ts';
 import { ownPdfUrl, ReadThePaper } from './pdf-links.tsx';
 
 export function PaperActions({ details }: { readonly details: PaperDetails }) {

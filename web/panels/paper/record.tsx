@@ -1,6 +1,6 @@
 /** For those who doubt or look further: abstract, identifiers, and the work as each source describes it. */
 import type { PaperDetails } from '../../api/client.ts';
-import { identifierLinks, readingAddresses, referencesKnown, webAddress } from '../paper-words.ts';
+import { identifierLinks, readingAddresses, referencesKnown, webAddress } from '../../state/paper-words.ts';
 
 export function Record({ details }: { readonly details: PaperDetails }) {
   return (

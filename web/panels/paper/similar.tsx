@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import type { PaperDetails } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
+import { count } from '../../state/paper-words.ts';
 import { PaperButton } from '../paper-button.tsx';
-import { count } from '../paper-words.ts';
 import { useLoaded } from '../use-loaded.ts';
 
 const mostShown = 10;

@@ -1,8 +1,8 @@
 /** How large an answer is and how much it rests on, in words. Pure. */
 import type { Answer } from '../../state/answer.ts';
+import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
 import { isSystemId } from '../../state/system-id.ts';
-import { count } from '../paper-words.ts';
 
 /** "90 of 97 papers", "77 papers"; roots are not counted, since they were asked. */
 export function answerSize({ papers, truncated, kind }: Answer): string {

@@ -6,10 +6,10 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
+import { calledName, titleBeside } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
 import { ListedMark } from '../listed-mark.tsx';
 import { type Quoted, QuoteLink } from '../paper/pdf-links.tsx';
-import { calledName, titleBeside } from '../paper-words.ts';
 import { ClusterDot } from './cluster-dot.tsx';
 
 export interface ListedPaper {

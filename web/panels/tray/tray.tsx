@@ -1,7 +1,7 @@
 /** The papers that the reader has picked: how many, their BibTeX as file and on the clipboard, their common stemma. */
 import { useSignal } from '@preact/signals';
+import { stemmaOf } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
-import { stemmaOf } from '../../views/stemma/question.ts';
 import { copyText, saveFile } from './hand-over.ts';
 
 export function Tray() {

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
 import { summaryInWords } from '../../../graph/model/summary.ts';
-import { calledName, factsLine, identifierLinks, webAddress } from '../../panels/paper-words.ts';
+import { calledName, factsLine, identifierLinks, webAddress } from '../../state/paper-words.ts';
 import { type Evidence, evidenceWords, relativesOf, takesWords } from './evidence-words.ts';
 
 type FilePaper = FileContents['graph']['papers'][number];

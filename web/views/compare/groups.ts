@@ -3,8 +3,8 @@ import { labelsOf } from '../../../graph/model/paper-label.ts';
 import { onlyBeside, restsOn } from '../../../graph/model/reasons-in-words.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
 import type { CompareGroup, CompareItem } from '../../layouts/compare-layout.ts';
+import type { Part } from '../../questions/compare.ts';
 import { printNumber } from '../../state/print-number.ts';
-import type { Part } from './question.ts';
 
 export type SystemInUse = Comparison['systems']['both'][number];
 

@@ -5,15 +5,8 @@ import type { Comparison } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { NameField } from '../../panels/name-field.tsx';
-import { calledName } from '../../panels/paper-words.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
-import { useExplorer } from '../../state/context.ts';
-import type { Shown } from '../../state/question.ts';
-import { pathOf } from '../path/question.ts';
-import { inHours } from '../plan/plan-progress.ts';
-import { planOf } from '../plan/question.ts';
-import { partTitle, partTotal, systemsIn } from './groups.ts';
 import {
   type CompareAnswer,
   type CompareQuestion,
@@ -21,7 +14,14 @@ import {
   type HalfComparison,
   type Part,
   parts,
-} from './question.ts';
+} from '../../questions/compare.ts';
+import { pathOf } from '../../questions/path.ts';
+import { planOf } from '../../questions/plan.ts';
+import { useExplorer } from '../../state/context.ts';
+import { calledName } from '../../state/paper-words.ts';
+import type { Shown } from '../../state/question.ts';
+import { inHours } from '../plan/plan-progress.ts';
+import { partTitle, partTotal, systemsIn } from './groups.ts';
 import { SideBySide } from './side-by-side.tsx';
 import './compare.css';
 

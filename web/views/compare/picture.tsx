@@ -4,10 +4,10 @@ import { measureText } from '../../drawing/measure.ts';
 import { usePaperColor } from '../../drawing/paper-color.ts';
 import { type CompareScene, compareLayout, markRadius, partingLine } from '../../layouts/compare-layout.ts';
 import { Stage } from '../../map/stage.tsx';
+import { type CompareAnswer, type CompareQuestion, compareKind, type Part, parts } from '../../questions/compare.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { type ComparedItem, partGroup, partingOf } from './groups.ts';
-import { type CompareAnswer, type CompareQuestion, compareKind, type Part, parts } from './question.ts';
 
 export function ComparePicture({ question, answer }: Shown<CompareQuestion, CompareAnswer>) {
   if ('first' in answer) return <Stage question={question} answer={answer} />;

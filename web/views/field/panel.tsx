@@ -4,14 +4,14 @@ import { labelOf } from '../../../graph/model/paper-label.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
-import { count } from '../../panels/paper-words.ts';
+import type { FieldQuestion } from '../../questions/field.ts';
+import { listOf } from '../../questions/list.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
+import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
-import { listOf } from '../list/question.ts';
-import type { FieldQuestion } from './question.ts';
 
 export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
   const { clusters, clustersSettled, lists, papersRead, actions } = useExplorer();

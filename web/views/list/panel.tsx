@@ -3,17 +3,17 @@ import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
 import { RemoveList } from '../../panels/lists/remove-list.tsx';
-import { count } from '../../panels/paper-words.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { SystemItself, SystemList } from '../../panels/system-list.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
+import type { ListQuestion } from '../../questions/list.ts';
+import type { ListAnswer } from '../../questions/load-list.ts';
+import { planOf } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
+import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
-import { planOf } from '../plan/question.ts';
-import type { ListAnswer } from './load-list.ts';
-import type { ListQuestion } from './question.ts';
 
 export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>) {
   const { actions } = useExplorer();

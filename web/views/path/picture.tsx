@@ -7,10 +7,10 @@ import { usePaperColor } from '../../drawing/paper-color.ts';
 import type { Size } from '../../drawing/use-size.ts';
 import { type PathScene, pathLayout, pathLineHeight } from '../../layouts/path-layout.ts';
 import { outlineLineHeight, type PathOutline, pathOutline } from '../../layouts/path-outline.ts';
-import { titleBeside } from '../../panels/paper-words.ts';
+import { inTime, type PathQuestion, papersOnWays, pathKind, waysOf } from '../../questions/path.ts';
+import { titleBeside } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { chosenWay } from './chosen-way.ts';
-import { inTime, type PathQuestion, papersOnWays, pathKind, waysOf } from './question.ts';
 
 export function PathPicture({ question, answer }: Shown<PathQuestion, PathsAnswer>) {
   const ways = waysOf(answer);

@@ -1,6 +1,6 @@
 /** What the ways between two papers are called, and what they have in common. Text only; pure. */
 import type { PathsAnswer } from '../../api/client.ts';
-import { waysOf } from './question.ts';
+import { waysOf } from '../../questions/path.ts';
 
 type Names = ReadonlyMap<string, string>;
 

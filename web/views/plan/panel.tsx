@@ -3,13 +3,13 @@ import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { NameField } from '../../panels/name-field.tsx';
-import { calledName } from '../../panels/paper-words.ts';
 import { WayBack } from '../../panels/way-back.tsx';
+import type { PlanQuestion } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
+import { calledName } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { planLabels, planProgress, readingPlaces, weeksOf } from './plan-progress.ts';
 import { MaterialStep, PlanStep } from './plan-step.tsx';
-import type { PlanQuestion } from './question.ts';
 import './plan.css';
 
 export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {

@@ -4,10 +4,10 @@ import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.t
 import { measureText } from '../../drawing/measure.ts';
 import type { Size } from '../../drawing/use-size.ts';
 import { type PlacedPaper, type PlanPaper, type PlanScene, planLayout } from '../../layouts/plan-layout.ts';
+import type { PlanQuestion } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { planLabels, planProgress, readingPlaces } from './plan-progress.ts';
-import type { PlanQuestion } from './question.ts';
 
 export function PlanPicture({ answer }: Shown<PlanQuestion, Plan>) {
   const hasBasis = answer.basis.length > 0;

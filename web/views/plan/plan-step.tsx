@@ -1,8 +1,8 @@
 /** One paper of a plan: what was read takes one line, the next one has the buttons. */
 import { materialInWords } from '../../../graph/model/reasons-in-words.ts';
 import { ListedMark } from '../../panels/listed-mark.tsx';
-import { titleBeside, webAddress } from '../../panels/paper-words.ts';
 import { useExplorer } from '../../state/context.ts';
+import { titleBeside, webAddress } from '../../state/paper-words.ts';
 import { inHours, type Material, type PlannedPaper } from './plan-progress.ts';
 
 interface Props {

@@ -9,12 +9,12 @@ import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { Tabs } from '../../panels/tabs.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
+import { mostPapers, type StemmaQuestion, stemmaKind, stemmaOf } from '../../questions/stemma.ts';
 import type { Answer } from '../../state/answer.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { quotedBranch, whyListed } from '../../state/why-shown.ts';
-import { mostPapers, type StemmaQuestion, stemmaKind, stemmaOf } from './question.ts';
 import { StemmaControls } from './stemma-controls.tsx';
 
 const tabs = ['newer', 'systems', 'older'] as const;

@@ -1,7 +1,7 @@
 /** The parts of the question that can be changed: toward newer or older papers, how far, which years. */
 import { Choice } from '../../panels/choice.tsx';
+import type { StemmaQuestion, Way } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
-import type { StemmaQuestion, Way } from './question.ts';
 
 const ways: readonly (readonly [Way, string])[] = [
   ['down', 'What builds on it'],

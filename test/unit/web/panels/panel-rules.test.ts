@@ -2,6 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Paper } from '../../../../web/api/client.ts';
 import { entryReason, sectionsOf } from '../../../../web/panels/lists/entry-words.ts';
+import { answerSize, provisional } from '../../../../web/panels/papers/answer-words.ts';
+import { ordered } from '../../../../web/panels/papers/list-order.ts';
+import type { Answer, AnswerPaper } from '../../../../web/state/answer.ts';
 import {
   authorsLine,
   factsLine,
@@ -11,10 +14,7 @@ import {
   referencesKnown,
   saidBy,
   webAddress,
-} from '../../../../web/panels/paper-words.ts';
-import { answerSize, provisional } from '../../../../web/panels/papers/answer-words.ts';
-import { ordered } from '../../../../web/panels/papers/list-order.ts';
-import type { Answer, AnswerPaper } from '../../../../web/state/answer.ts';
+} from '../../../../web/state/paper-words.ts';
 import { whyListed, whyShown } from '../../../../web/state/why-shown.ts';
 
 function paper(id: string, fields: Partial<Paper> = {}): Paper {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fieldKind, fieldOf } from '../../../../web/questions/field.ts';
+import { listKind, listOf } from '../../../../web/questions/list.ts';
+import { stemmaKind, stemmaOf } from '../../../../web/questions/stemma.ts';
 import { parseAddress, printAddress } from '../../../../web/state/address.ts';
 import type { ViewState } from '../../../../web/state/view-state.ts';
-import { fieldKind, fieldOf } from '../../../../web/views/field/question.ts';
-import { listKind, listOf } from '../../../../web/views/list/question.ts';
-import { stemmaKind, stemmaOf } from '../../../../web/views/stemma/question.ts';
 
 const kinds = [stemmaKind, listKind, fieldKind];
 const id = fc.oneof(

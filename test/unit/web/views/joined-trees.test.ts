@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Paper } from '../../../../graph/answers/paper.ts';
+import { joinedTrees } from '../../../../web/questions/joined-trees.ts';
 import type { AnswerPaper } from '../../../../web/state/answer.ts';
-import { joinedTrees } from '../../../../web/views/stemma/joined-trees.ts';
 
 const paperOf = (id: string, year: number | null): Paper => ({
   ...{ id, title: id, year, authors: [], venue: null, type: 'article', identifiers: {} },

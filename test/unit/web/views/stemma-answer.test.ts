@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Paper, StemmaAnswer } from '../../../../web/api/client.ts';
-import { stemmaAnswer } from '../../../../web/views/stemma/stemma-answer.ts';
+import { stemmaAnswer } from '../../../../web/questions/stemma-answer.ts';
 
 const paper: Paper = {
   ...{ id: 'root', title: 'root', year: 2000, authors: [], venue: null, type: 'article-journal', identifiers: {} },

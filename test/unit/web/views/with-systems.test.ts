@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SystemsAnswer } from '../../../../web/api/client.ts';
+import { withSystems } from '../../../../web/questions/with-systems.ts';
 import type { AnswerPaper } from '../../../../web/state/answer.ts';
-import { withSystems } from '../../../../web/views/stemma/with-systems.ts';
 
 function paper(id: string, parent: string | null): AnswerPaper {
   return {

@@ -1,11 +1,11 @@
 /** Where the papers of a list come from: one shape for subjects, reading lists and answers to questions in words. */
 
-import { citationsWorldwide } from '../../../graph/model/coverage.ts';
-import { summaryInWords } from '../../../graph/model/summary.ts';
-import type { Answered, Api, Cluster, ComparedLists, ListWithEntries, Paper, SystemsAnswer } from '../../api/client.ts';
-import type { Answer } from '../../state/answer.ts';
-import { clusterName } from '../../state/belonging.ts';
-import { mostPapers } from '../field/question.ts';
+import { citationsWorldwide } from '../../graph/model/coverage.ts';
+import { summaryInWords } from '../../graph/model/summary.ts';
+import type { Answered, Api, Cluster, ComparedLists, ListWithEntries, Paper, SystemsAnswer } from '../api/client.ts';
+import type { Answer } from '../state/answer.ts';
+import { clusterName } from '../state/belonging.ts';
+import { mostPapers } from './field.ts';
 
 /** The number of a subject, the id of a reading list, beside another one or alone, a question in words, what the reader has read, or everything. */
 export type ListSource =

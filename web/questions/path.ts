@@ -1,7 +1,7 @@
 /** How one paper led to another. */
-import { labelOf } from '../../../graph/model/paper-label.ts';
-import type { Api, Paper, PathsAnswer, SaidQuestion } from '../../api/client.ts';
-import type { Kind } from '../../state/question.ts';
+import { labelOf } from '../../graph/model/paper-label.ts';
+import type { Api, Paper, PathsAnswer, SaidQuestion } from '../api/client.ts';
+import type { Kind } from '../state/question.ts';
 
 export interface PathQuestion {
   readonly ask: 'path';

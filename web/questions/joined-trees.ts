@@ -2,7 +2,7 @@
  * Two family trees as one: what is newer than some papers and what is older. A paper between two roots is in both trees; it
  * stays in that of the newer ones, and what hung from it among the older ones is hung elsewhere.
  */
-import type { AnswerCitation, AnswerPaper } from '../../state/answer.ts';
+import type { AnswerCitation, AnswerPaper } from '../state/answer.ts';
 
 /**
  * @param papers of both trees, without the roots

@@ -2,10 +2,10 @@
  * Papers as a list beside the field, where they stand out: a subject, a reading list, everything, or the answer to a question
  * in words that no picture of its own has.
  */
-import type { SaidQuestion } from '../../api/client.ts';
-import { numberIn } from '../../state/address.ts';
-import type { AddressParts, Kind, Question } from '../../state/question.ts';
-import { type FieldQuestion, fieldKind, fieldOf, fieldPicture } from '../field/question.ts';
+import type { SaidQuestion } from '../api/client.ts';
+import { numberIn } from '../state/address.ts';
+import type { AddressParts, Kind, Question } from '../state/question.ts';
+import { type FieldQuestion, fieldKind, fieldOf, fieldPicture } from './field.ts';
 import { type ListAnswer, type ListSource, loadList } from './load-list.ts';
 
 export interface ListQuestion {

@@ -1,8 +1,8 @@
 /** The whole field: what the page begins with. */
-import type { FieldAnswer } from '../../api/client.ts';
-import { numberIn } from '../../state/address.ts';
-import type { Answer } from '../../state/answer.ts';
-import type { Kind, Question } from '../../state/question.ts';
+import type { FieldAnswer } from '../api/client.ts';
+import { numberIn } from '../state/address.ts';
+import type { Answer } from '../state/answer.ts';
+import type { Kind, Question } from '../state/question.ts';
 
 export interface FieldQuestion {
   readonly ask: 'field';

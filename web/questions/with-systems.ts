@@ -1,7 +1,7 @@
 /** Systems that people run, in the tree of the papers that they were built on. Pure. */
-import type { Paper, SystemsAnswer } from '../../api/client.ts';
-import type { AnswerPaper } from '../../state/answer.ts';
-import { systemId } from '../../state/system-id.ts';
+import type { Paper, SystemsAnswer } from '../api/client.ts';
+import type { AnswerPaper } from '../state/answer.ts';
+import { systemId } from '../state/system-id.ts';
 
 type System = SystemsAnswer['items'][number];
 

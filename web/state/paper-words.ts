@@ -1,7 +1,7 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
 import { labelOf, nameInTitle } from '../../graph/model/paper-label.ts';
 import type { Paper, PaperDetails, Plan } from '../api/client.ts';
-import { printNumber } from '../state/print-number.ts';
+import { printNumber } from './print-number.ts';
 
 /** The short name where there is one, else the title. */
 export function calledName({ shortName, title, id }: Pick<Paper, 'shortName' | 'title' | 'id'>): string {

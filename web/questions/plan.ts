@@ -1,9 +1,9 @@
 /** What to read to understand a paper or topic, in stages and weeks. */
-import { labelOf } from '../../../graph/model/paper-label.ts';
-import type { Api, Paper, Plan, SaidQuestion } from '../../api/client.ts';
-import { subjectName } from '../../panels/paper-words.ts';
-import { idsIn, numberIn } from '../../state/address.ts';
-import type { AddressParts, Kind } from '../../state/question.ts';
+import { labelOf } from '../../graph/model/paper-label.ts';
+import type { Api, Paper, Plan, SaidQuestion } from '../api/client.ts';
+import { idsIn, numberIn } from '../state/address.ts';
+import { subjectName } from '../state/paper-words.ts';
+import type { AddressParts, Kind } from '../state/question.ts';
 
 export interface PlanQuestion {
   readonly ask: 'plan';

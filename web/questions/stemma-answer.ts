@@ -1,7 +1,7 @@
 /** From the server's family trees to the one picture that map and list draw. */
-import type { Citation } from '../../../graph/model/citation.ts';
-import type { Paper, StemmaAnswer } from '../../api/client.ts';
-import type { Answer, AnswerCitation, AnswerPaper } from '../../state/answer.ts';
+import type { Citation } from '../../graph/model/citation.ts';
+import type { Paper, StemmaAnswer } from '../api/client.ts';
+import type { Answer, AnswerCitation, AnswerPaper } from '../state/answer.ts';
 import { joinedTrees } from './joined-trees.ts';
 
 const rootAt = { side: 'root', depth: 0, parent: null, why: null } as const;

@@ -1,9 +1,9 @@
 /** Two papers or topics beside each other. */
-import type { Api, Comparison, Paper, SaidQuestion } from '../../api/client.ts';
-import { subjectName } from '../../panels/paper-words.ts';
-import type { Answer } from '../../state/answer.ts';
-import type { AddressParts, Kind } from '../../state/question.ts';
-import { fieldOf, fieldPicture } from '../field/question.ts';
+import type { Api, Comparison, Paper, SaidQuestion } from '../api/client.ts';
+import type { Answer } from '../state/answer.ts';
+import { subjectName } from '../state/paper-words.ts';
+import type { AddressParts, Kind } from '../state/question.ts';
+import { fieldOf, fieldPicture } from './field.ts';
 
 /** The groups of a comparison that can be opened. */
 export const parts = [

@@ -1,10 +1,10 @@
 /** The family tree of some papers: what builds on them, what they build on, or both. */
 
-import { labelOf } from '../../../graph/model/paper-label.ts';
-import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion } from '../../api/client.ts';
-import { idsIn, numberIn } from '../../state/address.ts';
-import type { Answer } from '../../state/answer.ts';
-import type { AddressParts, Kind, Question } from '../../state/question.ts';
+import { labelOf } from '../../graph/model/paper-label.ts';
+import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion } from '../api/client.ts';
+import { idsIn, numberIn } from '../state/address.ts';
+import type { Answer } from '../state/answer.ts';
+import type { AddressParts, Kind, Question } from '../state/question.ts';
 import { stemmaAnswer } from './stemma-answer.ts';
 import { withSystems } from './with-systems.ts';
 
