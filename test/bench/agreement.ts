@@ -1,7 +1,7 @@
 /** Owns whether the engines agree: the same question on the same graph has one answer, and hep-th's are published. */
 import type { Dataset } from './data/datasets.ts';
 import { isMissing } from './engine-report.ts';
-import type { Measurements } from './goals/measurements.ts';
+import type { Measurements } from './measurements.ts';
 
 /** Of the real hep-th; counted by igraph and scipy, components also by SuiteSparse. */
 const knownAnswers: Readonly<Record<string, number | string>> = {

@@ -4,18 +4,18 @@ import { parseArgs } from 'node:util';
 export interface Options {
   /** Ends within five minutes on two busy cores: fewer runs, nothing at 100 times the size. */
   readonly quick: boolean;
-  /** The rows alone, as JSON on standard output. */
+  /** The measurements as JSON on standard output. */
   readonly json: boolean;
   /** Only builds and holds ten million citations. */
   readonly memory: boolean;
-  /** Also write the table to `graph/lineage/BENCHMARKS.md`. */
-  readonly write: boolean;
+  /** Checks that the benchmark works: Stemma alone, one run on the small graph. */
+  readonly smoke: boolean;
 }
 
-export const usage = `usage: npm run bench -- [--quick] [--json] [--write] | --memory [--json]
+export const usage = `usage: npm run bench -- [--quick | --smoke] [--json] | --memory [--json]
   --quick    fewer runs and no graph of 35 M citations; ends within five minutes
-  --json     print the rows of the goals as a JSON array and nothing else
-  --write    keep the tables in graph/lineage/BENCHMARKS.md
+  --json     print the measurements as JSON
+  --smoke    Stemma alone, one run on the small graph; installs nothing
   --memory   build and hold 10 M citations and say what that takes`;
 
 /** @throws TypeError for an option that does not exist */
@@ -26,7 +26,7 @@ export function readOptions(args: readonly string[]): Options {
       quick: { type: 'boolean', default: false },
       json: { type: 'boolean', default: false },
       memory: { type: 'boolean', default: false },
-      write: { type: 'boolean', default: false },
+      smoke: { type: 'boolean', default: false },
     },
   });
   return values;

@@ -1,13 +1,10 @@
-/** Owns how results are shown: the goals, the engines beside each other, and where it was measured. */
+/** Prints the engines beside each other, with the machine that they ran on. */
 import type { Dataset } from './data/datasets.ts';
 import { engineNames, isMissing } from './engine-report.ts';
-import type { GoalRow } from './goals/goals.ts';
-import type { Measurements } from './goals/measurements.ts';
-import { short } from './goals/parts.ts';
 import { loadSentence, type Machine } from './machine.ts';
+import type { Measurements } from './measurements.ts';
 
 export interface Results {
-  readonly rows: readonly GoalRow[];
   readonly measurements: Measurements;
   readonly datasets: readonly Dataset[];
   readonly machine: Machine;
@@ -18,9 +15,7 @@ export interface Results {
 
 /** Everything as Markdown, which reads well in a terminal too. */
 export function toMarkdown(results: Results): string {
-  const { rows, datasets, machine, loads, disagreements } = results;
-  const met = rows.filter((row) => row.met === true).length;
-  const unmet = rows.filter((row) => row.met === false).map((row) => row.goal);
+  const { datasets, machine, loads, disagreements } = results;
   const graphs = datasets.map(
     ({ name, title, papers, citations }) =>
       `- ${name}: ${title}, ${papers.toLocaleString('en-US')} papers, ${citations.toLocaleString('en-US')} citations`,
@@ -30,27 +25,12 @@ export function toMarkdown(results: Results): string {
     'CPU time of the whole process in milliseconds, medians. Graphs:',
     graphs.join('\n'),
     engineLines(results),
-    `## Goals: ${met} of ${rows.length} met${unmet.length === 0 ? '' : `; not met: ${unmet.join(', ')}`}`,
-    goalTable(rows),
     ...datasets.map(({ name }) => `## Engines on ${name}\n\n${engineTable(results, name)}`),
     '## Agreement',
     disagreements.length === 0
       ? 'All engines give the same answers, and those published of hep-th where it was there.'
       : disagreements.map((each) => `- DISAGREE: ${each}`).join('\n'),
   ].join('\n\n');
-}
-
-/** A row a bound, the goal named on its first. */
-function goalTable(rows: readonly GoalRow[]): string {
-  const lines = rows.flatMap(({ goal, title, met, parts }) => [
-    [`**${goal}**`, `**${title}**`, '', `**${verdict(met)}**`],
-    ...parts.map((part) => ['', part.bound, part.measured ?? part.why ?? '', verdict(part.met)]),
-  ]);
-  return table(['goal', 'bound', 'measured', 'met'], lines);
-}
-
-function verdict(met: boolean | null): string {
-  return met === null ? 'not measured' : met ? 'yes' : 'no';
 }
 
 function engineLines({ measurements }: Results): string {
@@ -70,7 +50,9 @@ function engineTable({ measurements }: Results, dataset: Dataset['name']): strin
   const cell = (engine: (typeof engines)[number], operation: string): string => {
     const found = measurements.report(dataset, engine)?.operations[operation];
     if (found === undefined) return '';
-    return `${short(found.cpuMs)} (${short(found.leastMs)})${found.by === undefined ? '' : ` ${found.by}`}`;
+    const own = measurements.time(dataset, 'stemma', operation);
+    const ratio = engine === 'stemma' || own === undefined ? '' : ` [${short(own / found.cpuMs)}]`;
+    return `${short(found.cpuMs)} (${short(found.leastMs)})${ratio}${found.by === undefined ? '' : ` ${found.by}`}`;
   };
   const lines = [...operations].map((operation) => [operation, ...engines.map((engine) => cell(engine, operation))]);
   const figures = engines.flatMap((engine) =>
@@ -79,7 +61,7 @@ function engineTable({ measurements }: Results, dataset: Dataset['name']): strin
     ),
   );
   if (engines.length === 0) return 'Not measured.';
-  return `Median (least).\n\n${table(['operation', ...engines], lines)}\n\nFigures: ${figures.join(', ')}.`;
+  return `Median (minimum) [Stemma's time divided by this engine's].\n\n${table(['operation', ...engines], lines)}\n\nFigures: ${figures.join(', ')}.`;
 }
 
 function table(head: readonly string[], lines: readonly (readonly string[])[]): string {
@@ -87,4 +69,9 @@ function table(head: readonly string[], lines: readonly (readonly string[])[]): 
   const row = (cells: readonly string[]): string =>
     `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |`;
   return [row(head), row(widths.map((width) => '-'.repeat(width))), ...lines.map(row)].join('\n');
+}
+
+/** Three significant digits; whole numbers from 100. */
+function short(value: number): string {
+  return String(Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
 }

@@ -1,6 +1,7 @@
 /** Owns which engine is asked what on which graph, and how often: all of it, or what fits into five minutes. */
 import type { DatasetName } from './data/datasets.ts';
 import type { EngineName } from './engine-report.ts';
+import type { Options } from './options.ts';
 
 export interface PlannedEngine {
   readonly engine: EngineName;
@@ -31,7 +32,8 @@ const onLargeGraphs = [
 ];
 const onLargestGraph = ['components', 'open-snapshot'];
 
-export function planRuns({ quick }: { readonly quick: boolean }): PlannedGraph[] {
+export function planRuns({ quick, smoke }: Options): PlannedGraph[] {
+  if (smoke) return [{ name: 'hepth', engines: [{ engine: 'stemma', runs: 1, only: all }] }];
   const small: PlannedGraph = {
     name: 'hepth',
     engines: [

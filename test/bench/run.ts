@@ -1,9 +1,9 @@
 /**
- * `npm run bench`: holds the lineage engine against its goals, beside other engines in the same run. Ends with 1 when
- * something crashed or engines disagree; a goal that is not met is a finding, not a failure.
+ * `npm run bench`: measures the lineage engine beside other engines in the same run. Exits with 1 when an engine crashes
+ * or engines disagree.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { disagreements } from './agreement.ts';
@@ -11,9 +11,8 @@ import { corpus } from './data/corpus-path.ts';
 import type { Dataset, DatasetName } from './data/datasets.ts';
 import { isMissing } from './engine-report.ts';
 import { type Places, runEngine } from './engines/start.ts';
-import { judge } from './goals/goals.ts';
-import { Measurements } from './goals/measurements.ts';
 import { describeMachine, load } from './machine.ts';
+import { Measurements } from './measurements.ts';
 import { type Options, readOptions, usage } from './options.ts';
 import { toMarkdown } from './report.ts';
 import { planRuns, timeLimits } from './run-plan.ts';
@@ -30,10 +29,10 @@ function main(): number {
     console.error(`${error instanceof Error ? error.message : String(error)}\n${usage}`);
     return 2;
   }
-  return options.memory ? measureMemory(options) : measureGoals(options);
+  return options.memory ? measureMemory(options) : measureEngines(options);
 }
 
-function measureGoals(options: Options): number {
+function measureEngines(options: Options): number {
   linkServerScript();
   const measurements = new Measurements();
   const datasets: Dataset[] = [];
@@ -56,23 +55,17 @@ function measureGoals(options: Options): number {
     }
   }
   const wrong = disagreements(measurements, datasets);
-  const rows = judge(measurements);
   const results = {
-    rows,
     measurements,
     datasets,
     machine: describeMachine(),
     loads,
     disagreements: wrong,
-    quick: options.quick,
+    quick: options.quick || options.smoke,
   };
-  const markdown = toMarkdown(results);
-  console.log(options.json ? JSON.stringify(rows, null, 2) : `${markdown}\n`);
-  if (options.write) {
-    const head =
-      '# Benchmarks of the lineage engine\n\nThe last run of `npm run bench` that was kept (`--write`); `test/bench/README.md` says how it is measured.';
-    writeFileSync(join(project, 'graph', 'lineage', 'BENCHMARKS.md'), `${head}\n\n${markdown}\n`);
-  }
+  console.log(
+    options.json ? JSON.stringify({ ...results, measurements: measurements.all() }, null, 2) : toMarkdown(results),
+  );
   for (const each of wrong) say(`DISAGREE: ${each}`);
   const crashed = measurements.all().filter(({ outcome }) => isMissing(outcome) && outcome.crashed);
   for (const { dataset, outcome } of crashed) say(`CRASHED: ${dataset}, ${outcome.engine}`);
