@@ -56,7 +56,14 @@ export const contents: readonly Section[] = [
       { name: 'limits', label: 'Limits' },
     ],
   },
-  { title: 'Explanation', pages: [{ name: 'matching', label: 'How lines find their papers' }] },
+  {
+    title: 'Explanation',
+    pages: [
+      { name: 'matching', label: 'How lines find their papers' },
+      { name: 'benchmarks', label: 'Benchmarks' },
+      { name: 'architecture', label: 'Architecture' },
+    ],
+  },
 ];
 
 export const allPages: readonly Page[] = contents.flatMap(({ pages }) => pages);
