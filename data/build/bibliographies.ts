@@ -47,7 +47,7 @@ export interface SourcePaper {
 }
 
 /**
- * The papers, sorted by key, each once. Throws `bad-input` when something is written by hand about a paper that is not
+ * The papers, sorted by key, each once. Throws `bad-input` when `names.json` describes a paper that is not
  * there.
  */
 export function buildBibliographies(

@@ -9,7 +9,7 @@ import { readHandWritten } from './names.ts';
 import { buildReadingList } from './reading-list.ts';
 import { buildSystems, type SourceSystem } from './systems.ts';
 
-/** The generated files as text, from the corpus and the hand-written names. */
+/** The generated files as text, from the corpus and the model-written names. */
 export function buildData(corpus: string): { bibliographies: string; readingList: string; systems: string } {
   const handWritten = readHandWritten(readFileSync(join(bundledFolder(), 'names.json'), 'utf8'));
   const sources = readLinesOf<SourcePaper>(join(corpus, 'bibliographies'));

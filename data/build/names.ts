@@ -1,4 +1,4 @@
-/** Reads the hand-written file of short names and links, and refuses what would silently have no effect. */
+/** Reads the model-written file of short names and links, and refuses what would silently have no effect. */
 import { StemmaError } from '../../graph/model/errors.ts';
 import type { PaperType } from '../../graph/model/paper.ts';
 import type { HandWritten } from './paper-line.ts';

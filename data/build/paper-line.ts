@@ -21,7 +21,7 @@ export interface ReferenceLine extends Pick<Influence, 'mentions' | 'where' | 'h
 export type NotesOfPaper = Pick<ReaderNotes, 'adds' | 'addsSource' | 'topics' | 'level' | 'read'>;
 
 export interface PaperLine extends NotesOfPaper, Pick<ReaderNotes, 'pages' | 'words'> {
-  /** Unique in the file and stable: the hand-written names refer to it. */
+  /** Unique in the file and stable: the model-written names refer to it. */
   readonly key: string;
   readonly title: string;
   readonly authors: readonly string[];
@@ -41,7 +41,7 @@ export interface PaperLine extends NotesOfPaper, Pick<ReaderNotes, 'pages' | 'wo
   readonly references: readonly ReferenceLine[];
 }
 
-/** What is written by hand about a paper, by key. */
+/** What a language model wrote about a paper, by key. */
 export interface HandWritten {
   readonly names?: readonly string[];
   readonly links?: readonly string[];

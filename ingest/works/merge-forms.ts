@@ -128,7 +128,7 @@ function toAliases(works: readonly Work[]): Alias[] {
     .sort((a, b) => (a.alias < b.alias ? -1 : 1));
 }
 
-/** How often a rule was right where its merges were read by people; shown as the confidence of a reference. */
+/** How often a rule was right in a model-labelled sample of its merges; shown as the confidence of a reference. */
 export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
   identifier: 1,
   stated: 1,

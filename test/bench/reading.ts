@@ -1,6 +1,6 @@
 /**
  * `npm run bench:reading`: what share of titles, authors, years, identifiers and kinds is read rightly, on samples of real
- * lists and bibliographies that a person judged, and on citations printed in many styles. Needs `STEMMA_CORPUS`.
+ * lists and bibliographies (model-labelled), and on citations printed in many styles. Needs `STEMMA_CORPUS`.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -23,7 +23,7 @@ const names = [
   'papers-we-love-datastores',
 ];
 
-/** Line → keys of the papers of the collection that a person says it means. */
+/** Line → keys of the papers of the collection that it means (model-labelled). */
 const distributedSystems: Readonly<Record<number, string>> = {
   12: 'flp-1985',
   20: 'armstrong-thesis',
@@ -71,7 +71,7 @@ describeCorpus('real lists, read offline against the collection', (path) => {
     return store.library.lists.find(id)!.entries;
   }
 
-  it('every entry of awesome-distributed-systems means the papers of the collection that a person says it does', async () => {
+  it('every entry of awesome-distributed-systems means its model-labelled papers of the collection', async () => {
     const entries = await entriesOf('awesome-distributed-systems');
     const found = Object.fromEntries(
       entries.flatMap(({ line, papers }) => {

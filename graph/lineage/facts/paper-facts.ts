@@ -72,7 +72,7 @@ export function sharedAuthors({ offsets, targets }: CompressedRows, a: number, b
   return shared === 0 ? 0 : shared / Math.min(endOfA - offsets[a]!, endOfB - offsets[b]!);
 }
 
-/** Whether at least half of the papers have a curator's notes. Their topics were chosen for this field, not by a classifier. */
+/** Whether at least half of the papers have notes, as in the demo. Their topics were chosen for this field, not by a classifier. */
 export function areCurated({ notes }: Pick<PaperFacts, 'notes'>, papers: readonly number[]): boolean {
   return 2 * papers.filter((paper) => notes.get(paper)?.level !== undefined).length >= papers.length;
 }

@@ -17,7 +17,7 @@ export interface CarriedTopic {
 
 export interface PapersWithTopics {
   readonly topics: NameIndex;
-  /** Papers that a curator has described; they stand for their topics however seldom they are cited. */
+  /** Papers with notes (model-written in the demo); they stand for their topics however seldom they are cited. */
   readonly notes: { has(paper: number): boolean };
   readonly ids: StringList;
   readonly citationCount: (paper: number) => number;

@@ -1,5 +1,5 @@
 /**
- * 300 printed reference strings of systems papers of 2017 against the bundled papers, each read and judged by a person:
+ * 300 printed reference strings of systems papers of 2017 against the bundled papers, model-labelled:
  * half of them print the title of a paper of the collection plainly, the other half share most of its words. `judged/`
  * keeps the facts: which string (key of the citing paper and place in its list) means which paper, or none.
  */

@@ -1,4 +1,4 @@
-/** Samples of real lists: a person wrote down what each line names. Only those facts are kept, never the list's text. */
+/** Samples of real lists: a language model labelled what each line names. Only those facts are kept, never the list's text. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
@@ -10,7 +10,7 @@ import { compare, count, newTally, type Tally } from './score.ts';
 interface JudgedLine {
   readonly list: string;
   readonly line: number;
-  /** Several where a person would accept each, with `|` between them. */
+  /** Several where each is acceptable, with `|` between them. */
   readonly kind: string;
   /** Empty when the line names none. */
   readonly papers: readonly {

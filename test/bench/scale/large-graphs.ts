@@ -103,5 +103,5 @@ function* described(outlines: Iterable<Outline>): Generator<PaperWithReferences>
   }
 }
 
-/** Papers of which somebody wrote what they added. */
+/** Papers with a sentence on what they added. */
 const notedPart = 0.002;

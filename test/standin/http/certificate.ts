@@ -1,6 +1,6 @@
 /**
  * A self-signed certificate for 127.0.0.1, made anew for each run, so that no private key lies in the repository. X.509 is
- * written out by hand (RFC 5280 4.1, DER after X.690): Node signs, but makes no certificates.
+ * encoded here (RFC 5280 4.1, DER after X.690): Node signs, but makes no certificates.
  */
 import { generateKeyPairSync, sign } from 'node:crypto';
 

@@ -14,7 +14,7 @@ function papersNamed(name: string): string[] {
   return papers.filter((paper) => paper.shortNames?.some((own) => fold(own) === fold(name))).map(({ key }) => key);
 }
 
-describe('the short names and links written by hand', () => {
+describe('the short names and links in names.json', () => {
   it('are about papers of the collection, and are in its file', () => {
     for (const [key, { names, links }] of handWritten) {
       expect(byKey.get(key)?.shortNames, key).toEqual(names);

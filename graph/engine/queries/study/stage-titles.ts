@@ -13,7 +13,7 @@ interface StageFacts extends Pick<PaperFacts, 'topics' | 'notes'> {
   readonly titleOf: (paper: number) => string;
 }
 
-/** Returns a different title for each stage: from a curator's topics if the papers have them, else from their titles. */
+/** Returns a different title for each stage: from the topics in notes if the papers have them, else from their titles. */
 export function stageTitles(
   facts: StageFacts,
   stages: readonly (readonly number[])[],

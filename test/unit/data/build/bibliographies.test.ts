@@ -87,14 +87,14 @@ describe('building the bibliographies', () => {
     expect(paper?.references[0]?.venue).toBe('Hammond, "Wingman", White Paper');
   });
 
-  it('takes an arXiv number from the venue, and from the hand-written file where the venue has none', () => {
+  it('takes an arXiv number from the venue, and from names.json where the venue has none', () => {
     const flink = { ...gfs, key: 'abs', venue: 'arXiv:1506.08603' };
     const bft = { ...gfs, key: 'bft', title: 'Revisited', venue: 'arXiv' };
     const papers = build([flink, bft], { bft: { identifiers: { arxiv: 'arXiv:1712.01367v1' } } });
     expect(papers.map(({ identifiers }) => identifiers)).toEqual([{ arxiv: '1506.08603' }, { arxiv: '1712.01367' }]);
   });
 
-  it('adds names and links, and lets the hand-written type win over the rule', () => {
+  it('adds names and links, and lets the type in names.json win over the rule', () => {
     const hand: HandWritten = { names: ['GFS'], links: ['https://example.org/gfs.pdf'], type: 'report' };
     expect(build([gfs], { gfs: hand })[0]).toMatchObject({
       shortNames: hand.names,

@@ -107,7 +107,7 @@ function expectChains(model: Model, question: Question, answer: Lineage): void {
 }
 
 describe('lineage on random graphs', () => {
-  it('is what walking by hand gives: depths, chains, years, limits and order', async () => {
+  it('is what a naive walk gives: depths, chains, years, limits and order', async () => {
     const question = fc.record(
       {
         roots: fc.uniqueArray(fc.nat(1), { minLength: 1, maxLength: 2 }),

@@ -1,4 +1,4 @@
-/** Hand-made graphs in a real store, in a folder that goes with the test. */
+/** Small graphs in a real store, in a folder that goes with the test. */
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -192,7 +192,7 @@ describe('Xorshift32', () => {
 describe('cluster stability', () => {
   it('has an index of 1 for equal partitions, and the published value for an example', () => {
     expect(adjustedRandIndex([0, 0, 1, 1], [5, 5, 2, 2])).toBe(1);
-    // Cells 2 1 0 / 0 2 1 / 0 0 3 of nine: (5 − 100/36) / (10 − 100/36), counted by hand.
+    // Cells 2 1 0 / 0 2 1 / 0 0 3 of nine: (5 − 100/36) / (10 − 100/36).
     const [a, b] = [
       [0, 0, 0, 1, 1, 1, 2, 2, 2],
       [0, 0, 1, 1, 1, 2, 2, 2, 2],

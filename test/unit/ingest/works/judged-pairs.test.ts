@@ -1,5 +1,5 @@
 /**
- * Pairs of titles from the bundled reference lists that were read and judged by people: 200 that are merged although
+ * Pairs of titles from the bundled reference lists, model-labelled: 200 that are merged although
  * their titles are not plainly equal, and 200 near misses (titles at least .75 alike, kept apart).
  */
 import { readFileSync } from 'node:fs';
@@ -72,7 +72,7 @@ describe('reference strings of the bundled bibliographies', () => {
     expect(apart.filter(areMerged)).toEqual([]);
   });
 
-  it('the near misses that people would have merged do not grow', () => {
+  it('the near misses labelled as one work do not grow', () => {
     const missed = readJudged('judged-near-misses').filter((pair) => pair.judged === 'same' && !areMerged(pair));
     expect(missed.length).toBeLessThanOrEqual(31);
   });
