@@ -21,7 +21,7 @@ export function timeLimits({ quick }: { readonly quick: boolean }): { readonly e
 }
 
 const all: readonly string[] = [];
-const onLargeGraphs = [
+const cheapOperations = [
   'descendants',
   'three-steps',
   'distances',
@@ -33,7 +33,7 @@ const onLargeGraphs = [
 const onLargestGraph = ['components', 'open-snapshot'];
 
 export function planRuns({ quick, smoke }: Options): PlannedGraph[] {
-  if (smoke) return [{ name: 'hepth', engines: [{ engine: 'stemma', runs: 1, only: all }] }];
+  if (smoke) return [{ name: 'hepth', engines: [{ engine: 'stemma', runs: 1, only: cheapOperations }] }];
   const small: PlannedGraph = {
     name: 'hepth',
     engines: [
@@ -51,7 +51,7 @@ export function planRuns({ quick, smoke }: Options): PlannedGraph[] {
       engine,
       // igraph takes a second or more for most of these.
       runs: !quick ? 9 : engine === 'igraph' ? 1 : 3,
-      only: onLargeGraphs,
+      only: cheapOperations,
     })),
   };
   if (quick) return [small, large];
