@@ -192,7 +192,7 @@ function addMcp(program: Command): void {
     .option(...storeOption)
     .addHelpText(
       'after',
-      '\nExample, in the settings of an assistant:\n  "stemma": { "command": "npx", "args": ["stemma", "mcp"] }\n',
+      '\nExample, in the settings of an assistant:\n  "stemma": { "command": "stemma", "args": ["mcp"] }\n',
     )
     .action(async (options) => (await import('../commands/mcp.ts')).mcpCommand(options));
 }

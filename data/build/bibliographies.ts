@@ -15,7 +15,7 @@ import {
   referenceTo,
   type Take,
 } from './field-facts.ts';
-import type { HandWritten, PaperLine, ReferenceLine } from './paper-line.ts';
+import type { PaperLine, PaperNames, ReferenceLine } from './paper-line.ts';
 import { arxivOfDoi, statedArxivId, statedDoi } from './stated-identifiers.ts';
 import { typeOfVenue } from './venue-type.ts';
 
@@ -52,7 +52,7 @@ export interface SourcePaper {
  */
 export function buildBibliographies(
   sources: readonly SourcePaper[],
-  handWritten: ReadonlyMap<string, HandWritten>,
+  paperNames: ReadonlyMap<string, PaperNames>,
   facts: FieldFacts = noFacts,
 ): PaperLine[] {
   const works = new Map<string, SourcePaper[]>();
@@ -62,9 +62,9 @@ export function buildBibliographies(
   }
   const merged = [...works.values()].map(mergeCopies);
   const titles = new Map(sources.map(({ key, title }) => [key, title]));
-  const papers = merged.map((copies) => toPaperLine(copies, handWritten.get(copies.key) ?? {}, facts, titles));
+  const papers = merged.map((copies) => toPaperLine(copies, paperNames.get(copies.key) ?? {}, facts, titles));
   const keys = new Set(papers.map((paper) => paper.key));
-  for (const key of handWritten.keys()) {
+  for (const key of paperNames.keys()) {
     if (!keys.has(key)) throw new StemmaError('bad-input', `names.json speaks of "${key}", but no paper has that key.`);
   }
   return papers.sort((a, b) => compare(a.key, b.key));
@@ -108,7 +108,7 @@ function mergeCopies(copies: readonly SourcePaper[]): Merged {
 
 function toPaperLine(
   merged: Merged,
-  hand: HandWritten,
+  named: PaperNames,
   facts: FieldFacts,
   titles: ReadonlyMap<string, string>,
 ): PaperLine {
@@ -124,12 +124,12 @@ function toPaperLine(
     authors: best.authors,
     year: best.year,
     venue: merged.venue,
-    type: hand.type ?? typeOfVenue(merged.venue),
-    identifiers: { ...(note === undefined ? {} : identifiersIn(note)), ...identifiersOf(merged, hand) },
-    ...(hand.names === undefined ? {} : { shortNames: hand.names }),
-    ...(hand.links === undefined ? {} : { links: hand.links }),
+    type: named.type ?? typeOfVenue(merged.venue),
+    identifiers: { ...(note === undefined ? {} : identifiersIn(note)), ...identifiersOf(merged, named) },
+    ...(named.names === undefined ? {} : { shortNames: named.names }),
+    ...(named.links === undefined ? {} : { links: named.links }),
     ...(note === undefined ? {} : notesOf(note)),
-    ...(hand.doiVersion === undefined ? {} : { doiVersion: hand.doiVersion }),
+    ...(named.doiVersion === undefined ? {} : { doiVersion: named.doiVersion }),
     ...(pages === undefined ? {} : { pages }),
     ...(words === undefined ? {} : { words }),
     provenance: merged.provenance,
@@ -161,11 +161,11 @@ function withTakes(
   return lines;
 }
 
-function identifiersOf({ key, dois, venues }: Merged, hand: HandWritten): Identifiers {
+function identifiersOf({ key, dois, venues }: Merged, named: PaperNames): Identifiers {
   const parsed = unique(dois.map((doi) => parseDoi(doi) ?? fail(`${key}: "${doi}" is not a DOI.`)));
   if (parsed.length > 1) fail(`${key}: two DOIs, ${parsed.join(' and ')}.`);
-  const arxiv = statedArxivId(venues.join(' ')) ?? (hand.identifiers?.arxiv && parseArxivId(hand.identifiers.arxiv));
-  const doi = parsed[0] ?? hand.identifiers?.doi;
+  const arxiv = statedArxivId(venues.join(' ')) ?? (named.identifiers?.arxiv && parseArxivId(named.identifiers.arxiv));
+  const doi = parsed[0] ?? named.identifiers?.doi;
   return { ...(doi ? { doi } : {}), ...(arxiv ? { arxiv } : {}) };
 }
 

@@ -5,16 +5,16 @@ import { StemmaError } from '../../graph/model/errors.ts';
 import { bundledFolder } from '../index.ts';
 import { buildBibliographies, type SourcePaper, toJsonLines } from './bibliographies.ts';
 import { type FieldFacts, fieldFacts, type PaperMentions, type PaperNote, type Take } from './field-facts.ts';
-import { readHandWritten } from './names.ts';
+import { readPaperNames } from './names.ts';
 import { buildReadingList } from './reading-list.ts';
 import { buildSystems, type SourceSystem } from './systems.ts';
 
 /** The generated files as text, from the corpus and the model-written names. */
 export function buildData(corpus: string): { bibliographies: string; readingList: string; systems: string } {
-  const handWritten = readHandWritten(readFileSync(join(bundledFolder(), 'names.json'), 'utf8'));
+  const paperNames = readPaperNames(readFileSync(join(bundledFolder(), 'names.json'), 'utf8'));
   const sources = readLinesOf<SourcePaper>(join(corpus, 'bibliographies'));
   const list = readFileSync(join(corpus, 'lists', 'awesome-distributed-systems.md'), 'utf8');
-  const papers = buildBibliographies(sources, handWritten, readFacts(join(corpus, 'field')));
+  const papers = buildBibliographies(sources, paperNames, readFacts(join(corpus, 'field')));
   const byKey = new Map(papers.map((paper) => [paper.key, paper]));
   return {
     bibliographies: toJsonLines(papers),

@@ -1,7 +1,7 @@
 /** Reads the model-written file of short names and links, and refuses what would silently have no effect. */
 import { StemmaError } from '../../graph/model/errors.ts';
 import type { PaperType } from '../../graph/model/paper.ts';
-import type { HandWritten } from './paper-line.ts';
+import type { PaperNames } from './paper-line.ts';
 
 const types: readonly PaperType[] = [
   'article-journal',
@@ -13,14 +13,14 @@ const types: readonly PaperType[] = [
   'report',
 ];
 
-/** By key of the paper. Throws `bad-input` on anything but the shape of `HandWritten`. */
-export function readHandWritten(text: string): Map<string, HandWritten> {
+/** By key of the paper. Throws `bad-input` on anything but the shape of `PaperNames`. */
+export function readPaperNames(text: string): Map<string, PaperNames> {
   const parsed: unknown = JSON.parse(text);
   if (!isObject(parsed)) throw new StemmaError('bad-input', 'names.json: expected an object of papers by key.');
   return new Map(Object.entries(parsed).map(([key, value]) => [key, checked(key, value)]));
 }
 
-function checked(key: string, value: unknown): HandWritten {
+function checked(key: string, value: unknown): PaperNames {
   if (!isObject(value)) throw wrong(key, 'an object');
   const { names, links, type, identifiers, doiVersion, ...rest } = value;
   const [unknown] = Object.keys(rest);
@@ -37,7 +37,7 @@ function checked(key: string, value: unknown): HandWritten {
     !(isObject(doiVersion) && isText(doiVersion.venue) && Number.isInteger(doiVersion.year))
   )
     throw wrong(key, 'doiVersion to have a venue and a year');
-  return value as HandWritten;
+  return value as PaperNames;
 }
 
 function wrong(key: string, expected: string): StemmaError {

@@ -42,7 +42,7 @@ export interface PaperLine extends NotesOfPaper, Pick<ReaderNotes, 'pages' | 'wo
 }
 
 /** What a language model wrote about a paper, by key. */
-export interface HandWritten {
+export interface PaperNames {
   readonly names?: readonly string[];
   readonly links?: readonly string[];
   /** Where the rule over venues would be wrong. */

@@ -28,9 +28,9 @@ function main(): number {
   const seed = Number(options.seed);
   const judged = (name: string) => readFileSync(join(samples, name), 'utf8');
   const groups = [
-    ['real lists, judged by eye', readJudged(join(corpus, 'lists'), judged('judged-lists.jsonl'), only)],
+    ['real lists, model-labelled', readJudged(join(corpus, 'lists'), judged('judged-lists.jsonl'), only)],
     [
-      'real bibliographies, judged by eye',
+      'real bibliographies, model-labelled',
       readJudged(join(corpus, 'bib'), judged('judged-bibliographies.jsonl'), only),
     ],
     ['printed citations, a line each', readStyles(corpus, 'line', only, seed)],

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readHandWritten } from '../../../data/build/names.ts';
+import { readPaperNames } from '../../../data/build/names.ts';
 import { bundledFolder } from '../../../data/index.ts';
 import { isStemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { bundledPapers as papers } from './bundled-files.ts';
 
-const handWritten = readHandWritten(readFileSync(join(bundledFolder(), 'names.json'), 'utf8'));
+const paperNames = readPaperNames(readFileSync(join(bundledFolder(), 'names.json'), 'utf8'));
 const byKey = new Map(papers.map((paper) => [paper.key, paper]));
 
 function papersNamed(name: string): string[] {
@@ -16,7 +16,7 @@ function papersNamed(name: string): string[] {
 
 describe('the short names and links in names.json', () => {
   it('are about papers of the collection, and are in its file', () => {
-    for (const [key, { names, links }] of handWritten) {
+    for (const [key, { names, links }] of paperNames) {
       expect(byKey.get(key)?.shortNames, key).toEqual(names);
       expect(byKey.get(key)?.links, key).toEqual(links);
     }
@@ -63,7 +63,7 @@ describe('the short names and links in names.json', () => {
     ['{"gfs": {"type": "pamphlet"}}', 'type to be one of'],
     ['{"gfs": {"identifiers": {"doi": 7}}}', 'an object of strings'],
   ])('are refused when written as %s', (text, message) => {
-    expect(() => readHandWritten(text)).toThrow(message);
-    expect(() => readHandWritten(text)).toThrow(expect.toSatisfy(isStemmaError));
+    expect(() => readPaperNames(text)).toThrow(message);
+    expect(() => readPaperNames(text)).toThrow(expect.toSatisfy(isStemmaError));
   });
 });

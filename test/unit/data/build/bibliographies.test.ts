@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { buildBibliographies, type SourcePaper, toJsonLines } from '../../../../data/build/bibliographies.ts';
-import type { HandWritten } from '../../../../data/build/paper-line.ts';
+import type { PaperNames } from '../../../../data/build/paper-line.ts';
 
 const harp: SourcePaper = {
   key: 'harp-1991',
@@ -35,8 +35,8 @@ const gfs: SourcePaper = {
   references: [{ raw: 'Howard, J. AFS.', title: 'AFS', year: null, authors: null, venue: '' }],
 };
 
-function build(papers: readonly SourcePaper[], handWritten: Record<string, HandWritten> = {}) {
-  return buildBibliographies(papers, new Map(Object.entries(handWritten)));
+function build(papers: readonly SourcePaper[], paperNames: Record<string, PaperNames> = {}) {
+  return buildBibliographies(papers, new Map(Object.entries(paperNames)));
 }
 
 describe('building the bibliographies', () => {
@@ -95,10 +95,10 @@ describe('building the bibliographies', () => {
   });
 
   it('adds names and links, and lets the type in names.json win over the rule', () => {
-    const hand: HandWritten = { names: ['GFS'], links: ['https://example.org/gfs.pdf'], type: 'report' };
-    expect(build([gfs], { gfs: hand })[0]).toMatchObject({
-      shortNames: hand.names,
-      links: hand.links,
+    const named: PaperNames = { names: ['GFS'], links: ['https://example.org/gfs.pdf'], type: 'report' };
+    expect(build([gfs], { gfs: named })[0]).toMatchObject({
+      shortNames: named.names,
+      links: named.links,
       type: 'report',
     });
   });
