@@ -26,7 +26,8 @@ export function clusterInWorker(config: Config): ClusterWorker {
         serialization: 'advanced',
         stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       });
-      worker.once('spawn', () => worker.send({ config, query }));
+      // A process that has ended cannot take the message; `close` reports that.
+      worker.once('spawn', () => worker.send({ config, query }, () => {}));
       running.add(worker);
       signal.addEventListener('abort', () => worker.kill('SIGKILL'), { once: true });
       return answerOf(worker).finally(() => running.delete(worker));

@@ -14,9 +14,8 @@ export function describeReport(report: IngestReport): string {
     for (const warning of list.warnings) lines.push(`${list.title}: ${warning}`);
   }
   lines.push(describeGraph(report));
-  lines.push(...describeLeft(report.left));
+  lines.push(...describeLeft(report.left), ...describePdfs(report));
   for (const list of report.lists) lines.push(...describeList(list));
-  lines.push(...describePdfs(report));
   return printable(`${lines.join('\n')}\n`);
 }
 

@@ -60,7 +60,7 @@ describe('a list that cannot be read', () => {
     expectRefusal(
       await runCli(['ingest', 'empty.md'], { home }),
       1,
-      /empty\.md has no entries: the text has no list items\.\n/,
+      /empty\.md has no entries: the text has no list items, and no paragraph, heading or table row names a paper\.\n/,
     );
     expect(await runCli(['export', '--all'], { home })).toEqual(before);
   });

@@ -106,6 +106,9 @@ export function peopleIn(written: string): People | null {
 /** Names with a known given name or with initials: "A Multitask" and "Use Local SGD" only have the form of one. */
 export function arePeople(names: readonly string[], text: string): boolean {
   if (/\bet\.? al\b/.test(text)) return true;
+  // After punctuation, "by" introduces authors, also bare surnames; "Learning by Doing" has none.
+  const credited = /[,.(–—-]\s?by\s(.+)/u.exec(text)?.[1];
+  if (names[0] !== undefined && credited?.startsWith(names[0]) === true) return true;
   const isClear = (name: string) =>
     /\p{Lu}\./u.test(name) || (name.includes(' ') && givenNames.has(name.split(' ')[0]!.toLowerCase()));
   return (

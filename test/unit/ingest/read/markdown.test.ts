@@ -358,6 +358,16 @@ describe('bad input', () => {
     expect(read(markdown)).toHaveLength(1);
   });
 
+  it('reads bare surnames after ", by" as authors, and leaves "by" inside a title', () => {
+    const items = read(
+      '## Papers\n\n- An Understandable Consensus Algorithm, by Ongaro and Ousterhout\n- Learning Robot Skills by Trial and Error\n',
+    );
+    expect(items.map(({ mentions }) => mentions[0])).toMatchObject([
+      { title: 'An Understandable Consensus Algorithm', authors: ['Ongaro', 'Ousterhout'] },
+      { title: 'Learning Robot Skills by Trial and Error', authors: [] },
+    ]);
+  });
+
   it('no Markdown of any shape breaks the reader, and every bullet of it is accounted for', () => {
     const piece = fc.constantFrom(
       '- ',
