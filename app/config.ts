@@ -41,6 +41,9 @@ export interface Config {
   /** A graph with more citations is not held in memory; null: as many as the engine holds by default. */
   readonly maxCitations: number | null;
   readonly offline: boolean;
+  /** Defaults of `--citations` and `--sources`; null and empty: Stemma's own. */
+  readonly citations: number | null;
+  readonly askedSources: readonly string[];
   readonly mailto: string | null;
   readonly sources: Readonly<Record<SourceName, { readonly url: string | null; readonly key: string | null }>>;
   /** Unknown variables that start with `STEMMA_`: most likely misspelt. */
@@ -95,6 +98,8 @@ export function readConfig(env: Environment): Config {
     trustedProxies: reader.networks('TRUSTED_PROXIES'),
     rateLimit: reader.wholeNumber('RATE_LIMIT', 1, 1_000_000) ?? (isLoopback(host) ? 6000 : 600),
     maxCitations: reader.wholeNumber('MAX_CITATIONS', 0, 999_999_999),
+    citations: reader.wholeNumber('CITATIONS', 0, 1000),
+    askedSources: reader.names('SOURCES'),
     offline: reader.flag('OFFLINE'),
     mailto: reader.address('MAILTO'),
     sources: Object.fromEntries(

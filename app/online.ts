@@ -38,12 +38,15 @@ const usualWorks = 20_000;
 export function openOnline(config: Config, options: OnlineOptions): Online {
   const depth = wholeNumber('--depth', options.depth ?? '1', deepest);
   const citations =
-    options.citations === undefined ? 'auto' : wholeNumber('--citations', options.citations, mostCitations);
+    options.citations === undefined
+      ? (config.citations ?? 'auto')
+      : wholeNumber('--citations', options.citations, mostCitations);
   const limits = {
     inAll: wholeNumber('--limit', options.limit ?? String(usualWorks), mostWorks),
     perPaper: wholeNumber('--limit-per-paper', options.limitPerPaper ?? String(mostWorks), mostWorks),
   };
-  const names = options.sources?.flatMap((text) => text.toLowerCase().split(/[\s,]+/)).filter((name) => name !== '');
+  const chosen = options.sources ?? (config.askedSources.length > 0 ? config.askedSources : undefined);
+  const names = chosen?.flatMap((text) => text.toLowerCase().split(/[\s,]+/)).filter((name) => name !== '');
   const offline = options.offline === true || config.offline;
   const open = openSources(
     { home: config.root.home, mailto: config.mailto, sources: config.sources, version: packageVersion() },

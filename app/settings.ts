@@ -19,6 +19,8 @@ const described = {
   HOSTNAMES: 'Names under which the server may be addressed, besides localhost and IP addresses',
   RATE_LIMIT: 'How many requests a minute one client may make; default 6,000 on loopback, else 600',
   MAX_CITATIONS: 'A graph with more citations is not held in memory; default 50 million',
+  CITATIONS: 'The default of `--citations`, also for `start` and the page; 0 fetches no citing papers',
+  SOURCES: 'The default of `--sources`, also for `start` and the page',
   OFFLINE: '1 to use no network',
   MAILTO: 'Your mail address: Crossref answers faster to those who say who they are',
 } as const;

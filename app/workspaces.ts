@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { StemmaError } from '../graph/index.ts';
+import { releaseClosedFiles } from '../graph/sqlite/closed-files.ts';
 import { openLibrary, writeWhole } from '../ingest/index.ts';
 import { type Config, isServerAddress } from './config.ts';
 
@@ -92,6 +93,7 @@ export async function createWorkspace(config: Config, given: string, neo4j?: Wor
 export async function renameWorkspace(config: Config, given: string, to: string): Promise<string> {
   const [former, name] = [movableWorkspace(config, given), unused(config, to)];
   const wasChosen = chosenWorkspace(config) === former;
+  await releaseClosedFiles();
   onDisk(former, () => renameSync(join(parentFolder(config), former), join(parentFolder(config), name)));
   if (wasChosen) await chooseWorkspace(config, name);
   return name;
@@ -101,6 +103,7 @@ export async function renameWorkspace(config: Config, given: string, to: string)
 export async function removeWorkspace(config: Config, given: string): Promise<void> {
   const name = movableWorkspace(config, given);
   if (chosenWorkspace(config) === name) await chooseWorkspace(config, defaultWorkspace);
+  await releaseClosedFiles();
   // Renamed first, so that a failure leaves the workspace whole or gone.
   const removed = join(parentFolder(config), `.removed-${name}-${Date.now()}`);
   onDisk(name, () => {

@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadEnvironmentFile, readConfig } from '../../../app/config.ts';
+import { openOnline } from '../../../app/online.ts';
 import { isStemmaError } from '../../../graph/index.ts';
+import { temporaryFolder } from '../../support/temporary-store.ts';
 
 function problemsOf(env: Record<string, string>): string {
   try {
@@ -21,6 +23,16 @@ describe('the environment', () => {
     expect(config).toMatchObject({ host: '127.0.0.1', port: null, token: null, behindLoopback: false, offline: false });
     expect(config).toMatchObject({ library: join(config.home, 'stemma.db'), store: null });
     expect(Object.isFrozen(config) && Object.isFrozen(config.sources.openalex)).toBe(true);
+  });
+
+  it('gives the defaults of --citations and --sources, which the options override', async () => {
+    const config = readConfig({ STEMMA_HOME: await temporaryFolder(), STEMMA_CITATIONS: '0', STEMMA_SOURCES: 'dblp' });
+    const both = [openOnline(config, {}), openOnline(config, { citations: '5', sources: ['arxiv'] })];
+    expect(both.map(({ citations, open }) => [citations, ...open.sources.map(({ name }) => name)])).toEqual([
+      [0, 'dblp'],
+      [5, 'arxiv'],
+    ]);
+    await Promise.all(both.map(({ open }) => open.close()));
   });
 
   it('is read as documented', () => {
