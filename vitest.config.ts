@@ -1,11 +1,14 @@
 import { defineConfig } from 'vitest/config';
 
-/** Tests that need real data or other programs, kill processes, let hosts fail in every way, or run whole tutorials. */
+/** Tests that need real data or other programs, start or kill many processes, let hosts fail in every way, or run whole tutorials. */
 const slow = [
   'test/{corpus,docs,tools}/**/*.test.ts',
   'test/api/made-up-requests.test.ts',
   'test/unit/ingest/pipeline/import/parquet.test.ts',
-  'test/cli/{kill*,two-processes}.test.ts',
+  'test/cli/{backup,bad-input,bibliographies,check,commands,kill*,lists,review,two-processes}.test.ts',
+  'test/unit/borders.test.ts',
+  'test/unit/graph/export/{other-tools,whole-*}.test.ts',
+  'test/unit/ingest/read/{hostile,real-*}.test.ts',
   'test/unit/ingest/pipeline/online/{faults,trouble,plain-titles}.test.ts',
 ];
 
