@@ -26,7 +26,7 @@ test.describe.configure({ timeout: 180_000 });
 const lines = [
   'L. Lamport. Paxos Made Simple. 2001.',
   'Spanner: Google’s Globally-Distributed Database',
-  'Distributed Algorithms, Nancy Lynch',
+  'Distributed Algorithms',
   '<img src=x onerror=alert(1)> </script> \u202eno such paper',
 ];
 
@@ -76,7 +76,7 @@ test('a file is added, and the token is asked for once', async ({ page, expectFa
     ]);
   await expect(page.getByRole('heading', { name: 'Café' })).toBeVisible({ timeout: 120_000 });
   await expect(page.getByRole('heading', { name: /1 found/ })).toBeVisible({ timeout: 120_000 });
-  await expect(page.getByRole('alert')).toContainText('PDF', { timeout: 120_000 });
+  await expect(page.getByRole('alert')).toContainText('paper.pdf is truncated', { timeout: 120_000 });
 });
 
 test('a file that is dropped on the picture, beside an open paper, is added', async ({ page }) => {

@@ -71,7 +71,10 @@ test('one page holds the field of 300 papers in under 1 MB, and works from disk 
 test('stemma export writes the same page for a reading list', async ({ page }) => {
   const path = test.info().outputPath('list.html');
   const asked = ['export', '--list', 'distributed-systems', '--format', 'html', '--output', path];
-  expect(await runCli(asked, { home: process.env.STEMMA_BROWSER_HOME! })).toMatchObject({ code: 0, stderr: '' });
+  expect(await runCli(asked, { home: process.env.STEMMA_BROWSER_HOME! })).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/^Left out because no paper is matched: lines 15, .*\n$/),
+  });
   await page.goto(pathToFileURL(path).href);
   await expect(page.getByRole('heading', { name: 'Distributed systems' })).toBeVisible();
   await expect(page.locator(`circle[data-paper="${paxos}"]`)).toBeVisible();
