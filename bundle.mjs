@@ -1,6 +1,7 @@
 /**
  * Bundles the program into `dist`: a command then reads a few files instead of hundreds, and starts in two thirds of the
  * time. Packages stay outside, where npm installs them. `npm run check` checks the types.
+ * With `--demo`, runs the bundled program to prepare the demo's library instead.
  */
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -9,6 +10,7 @@ import { build } from 'rolldown';
 const root = fileURLToPath(new URL('.', import.meta.url));
 const programs = [
   'app/index',
+  'app/prepared-demo',
   'cli/main',
   'cli/cluster-worker',
   'ingest/pipeline/pdfs/pdf-worker',
@@ -33,4 +35,7 @@ export async function bundle(also = []) {
   });
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) await bundle();
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  if (process.argv[2] === '--demo') await (await import('./dist/app/prepared-demo.js')).prepareDemo();
+  else await bundle();
+}

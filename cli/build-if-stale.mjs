@@ -29,7 +29,12 @@ export function buildIfStale(root = project) {
   if (!isStale(root)) return true;
   process.stderr.write('stemma: Building the sources, which changed since the last build (about ten seconds) …\n');
   // Standard output belongs to the command that runs afterwards.
-  const { status } = spawnSync('npm run --silent build', { cwd: root, shell: true, stdio: ['ignore', 2, 2] });
+  // Skips `postbuild`: preparing the demo takes as long as ingesting it, and most commands do not need it.
+  const { status } = spawnSync('npm run --silent --ignore-scripts build', {
+    cwd: root,
+    shell: true,
+    stdio: ['ignore', 2, 2],
+  });
   if (status === 0) return true;
   process.stderr.write('stemma: The build failed.\n  Run "npm ci" if the dependencies changed, then try again.\n');
   return false;

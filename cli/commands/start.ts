@@ -2,6 +2,7 @@
 
 import { bundledPlan, type IngestPlan, listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, openOnline } from '../../app/online.ts';
+import { adoptDemo, copyDemo } from '../../app/prepared-demo.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
 import { type Stores, wantsDemo } from '../../ingest/index.ts';
@@ -20,13 +21,16 @@ export async function startCommand(
   // What comes with Stemma needs no network: the first start takes seconds anywhere.
   const online = list === undefined ? null : openOnline(config, {});
   await waitForNeo4j(config);
+  const copied = list === undefined ? await copyDemo(config) : null;
   const stores = await openStores(config, { create: true });
   try {
+    if (copied !== null) await adoptDemo(stores, copied);
     const plan =
       list === undefined
         ? await demoPlan(stores)
         : await listsPlan([list], { bibliographies: [], names: true, online, bundledLookup: options.bundledLookup });
-    const report = await runPlan(stores, plan, { json: false, always: false, home: config.home, isKillable: true });
+    const ran = await runPlan(stores, plan, { json: false, always: false, home: config.home, isKillable: true });
+    const report = ran ?? copied?.report ?? null;
     if (report !== null) {
       const told = online === null ? [] : describeOnline(report.online, online).map((line) => `${line}\n`);
       process.stderr.write(`${told.join('')}${describeReport(report)}`);

@@ -120,6 +120,11 @@ export class Library {
     copyInto(this.#connection, file, extend);
   }
 
+  /** Writes a template: each copy of it gets an id of its own when it is first opened. The graph must be up to date. */
+  copyWithoutId(file: string): void {
+    this.copyInto(file, (connection) => connection.exec('DELETE FROM copy.library_state'));
+  }
+
   /**
    * Puts another library's rows in the place of all that is here, in one transaction.
    * @param first runs when nobody else can write any more
