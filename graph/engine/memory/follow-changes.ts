@@ -2,12 +2,12 @@
 
 import { type CitationGraph, citersOf } from '../../lineage/arrays/citation-graph.ts';
 import { rowHolds } from '../../lineage/arrays/compressed-rows.ts';
-import { type BuiltGraph, buildSteps } from '../../lineage/loading/build-graph.ts';
-import { changedTopology } from '../../lineage/loading/changed-topology.ts';
+import { CitationStrength } from '../../lineage/facts/citation-strength.ts';
+import { changeGraph } from '../../lineage/loading/change-graph.ts';
 import type { Expansion, GraphStore } from '../../store/graph-store.ts';
-import { changedFacts, type Renumbering } from './changed-facts.ts';
+import { changedFacts } from './changed-facts.ts';
 import type { HeldGraph } from './held-graph.ts';
-import { collectedFacts } from './load-facts.ts';
+import { addStrengths, describePapers } from './load-facts.ts';
 import { inTurns, nextTurn } from './next-turn.ts';
 
 /** Where more papers changed, and a larger part of all, everything is read as fast. */
@@ -28,13 +28,12 @@ export async function followChanges(store: GraphStore, held: HeldGraph, version:
   const { citations: references } = await store.expand(there, 'references', all);
   const { citations } = await store.expand(there, 'citations', all);
   await nextTurn();
-  const { topology, stayed } = changedTopology(former, {
+  const change = {
     touched: new Set(ids.flatMap((id) => former.ids.numberOf(id) ?? [])),
     papers: papers.map(({ id, year, publishedOn, status }) => ({ id, year, publishedOn, stub: status === 'stub' })),
     citations: [...references, ...citations],
-  });
-  await nextTurn();
-  const built = await inTurns(buildSteps(topology));
+  };
+  const { graph, renumbering } = await inTurns(changeGraph(former, change));
   // When two papers are merged, citations move to the other one although the citing papers did not change.
   const gone = ids.flatMap((id) => (found.get(id)?.id === id ? [] : (former.ids.numberOf(id) ?? [])));
   const citedGone = new Set(
@@ -42,31 +41,16 @@ export async function followChanges(store: GraphStore, held: HeldGraph, version:
   );
   const arrived = citations.filter((citation) => citedGone.has(citation.citing) || !isHeld(former, citation));
   const ends = [...references, ...arrived].flatMap(({ citing, cited }) => [citing, cited]);
+  const strength = new CitationStrength(graph);
+  addStrengths(strength, graph, await store.citationsAmong([...new Set(ends)]));
+  const changed = new Map([...change.touched].map((paper) => [paper, graph.ids.numberOf(former.ids.at(paper)) ?? -1]));
+  const numberOf = (paper: number) =>
+    renumbering.numberOf[paper]! < 0 ? changed.get(paper)! : renumbering.numberOf[paper]!;
+  strength.addFrom(new CitationStrength(former, held.known.strength), renumbering.numberOf, numberOf);
   await nextTurn();
-  const fresh = collectedFacts(built.graph, papers, await store.citationsAmong([...new Set(ends)]));
-  await nextTurn();
-  const known = await inTurns(changedFacts(held.known, fresh, renumbering(former, built, stayed, ids)));
-  return { ...held, graph: built.graph, known, version, mark };
-}
-
-function renumbering(
-  former: CitationGraph,
-  { graph, order }: BuiltGraph,
-  stayed: Uint32Array,
-  changed: readonly string[],
-): Renumbering {
-  const numberOf = new Int32Array(former.paperCount).fill(-1);
-  const formerOf = new Int32Array(order.length).fill(-1);
-  for (let paper = 0; paper < order.length; paper++) {
-    if (order[paper]! >= stayed.length) continue;
-    formerOf[paper] = stayed[order[paper]!]!;
-    numberOf[formerOf[paper]!] = paper;
-  }
-  for (const id of changed) {
-    const before = former.ids.numberOf(id);
-    if (before !== undefined) numberOf[before] = graph.ids.numberOf(id) ?? -1;
-  }
-  return { former, graph, numberOf, formerOf };
+  const fresh = describePapers(renumbering.fresh.map((paper) => found.get(graph.ids.at(paper))!));
+  const described = await inTurns(changedFacts(held.known, fresh, renumbering));
+  return { ...held, graph, known: { ...described, strength: strength.arrays }, version, mark };
 }
 
 function isHeld(graph: CitationGraph, { citing, cited }: Expansion['citations'][number]): boolean {

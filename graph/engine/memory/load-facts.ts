@@ -19,7 +19,12 @@ const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset
 const usualPages: Partial<Record<PaperType, number>> = { book: 300, thesis: 150 };
 
 /** What was read, as plain data that can be kept in a file. Papers are numbered as in the graph. */
-export interface KnownPapers {
+export interface KnownPapers extends DescribedPapers {
+  readonly strength: StrengthArrays;
+}
+
+/** What is known of the papers themselves. */
+export interface DescribedPapers {
   readonly titles: TitleWords;
   /** The words of titles and of what papers added. */
   readonly contents: WordIndex;
@@ -34,34 +39,42 @@ export interface KnownPapers {
   readonly pages: Uint16Array;
   readonly labels: Uint32Array;
   readonly bylines: Uint32Array;
-  readonly strength: StrengthArrays;
   readonly names: PaperNames;
 }
 
 /** Of the whole graph. Papers that the arrays do not know yet are passed over: the next question loads both anew. */
 export async function readKnownPapers(store: GraphStore, graph: CitationGraph): Promise<KnownPapers> {
-  const collector = new FactsCollector(graph);
+  const collector = new FactsCollector(graph.paperCount, (id) => graph.ids.numberOf(id));
   for await (const batch of store.allPapers()) collector.addPapers(batch);
-  for await (const batch of store.influences()) collector.addCitations(batch);
-  return collector.finish();
+  const strength = new CitationStrength(graph);
+  for await (const batch of store.influences()) addStrengths(strength, graph, batch);
+  return { ...collector.finish(), strength: strength.arrays };
 }
 
 /** Facts of some papers and of the citations among them. */
 export async function factsOf(store: GraphStore, graph: CitationGraph, papers: readonly number[]): Promise<PaperFacts> {
   const ids = papers.map((paper) => graph.ids.at(paper));
-  const stored = (await store.papers(ids)).values();
-  return toFacts(graph, collectedFacts(graph, stored, await store.citationsAmong(ids)));
+  const collector = new FactsCollector(graph.paperCount, (id) => graph.ids.numberOf(id));
+  collector.addPapers((await store.papers(ids)).values());
+  const strength = new CitationStrength(graph);
+  addStrengths(strength, graph, await store.citationsAmong(ids));
+  return toFacts(graph, { ...collector.finish(), strength: strength.arrays });
 }
 
-export function collectedFacts(
-  graph: CitationGraph,
-  papers: Iterable<StoredPaper>,
-  citations: Iterable<Citation>,
-): KnownPapers {
-  const collector = new FactsCollector(graph);
+/** Numbers the papers as they are given. */
+export function describePapers(papers: readonly StoredPaper[]): DescribedPapers {
+  const numbers = new Map(papers.map(({ id }, number) => [id, number]));
+  const collector = new FactsCollector(papers.length, (id) => numbers.get(id));
   collector.addPapers(papers);
-  collector.addCitations(citations);
   return collector.finish();
+}
+
+export function addStrengths(strength: CitationStrength, { ids }: CitationGraph, citations: Iterable<Citation>): void {
+  for (const { citing, cited, ...influence } of citations) {
+    if (influence.mentions === undefined && influence.how === undefined) continue;
+    const [newer, older] = [ids.numberOf(citing), ids.numberOf(cited)];
+    if (newer !== undefined && older !== undefined) strength.set(newer, older, influence);
+  }
 }
 
 export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
@@ -87,7 +100,7 @@ const surveying = /\b(?:survey|overview|SoK|state of the art|(?:a|systematic|lit
 const surveyVenue = /\bsurveys\b/i;
 
 class FactsCollector {
-  readonly #ids: CitationGraph['ids'];
+  readonly #numberOf: (id: string) => number | undefined;
   readonly #titles: (string | null)[];
   readonly #authors: AuthorNumbers;
   readonly #notes = new Map<number, PaperNotes>();
@@ -100,23 +113,21 @@ class FactsCollector {
   readonly #pages: Uint16Array;
   readonly #labels: Uint32Array;
   readonly #bylines: Uint32Array;
-  readonly #strength: CitationStrength;
 
-  constructor(graph: CitationGraph) {
-    this.#ids = graph.ids;
-    this.#titles = new Array<string | null>(graph.paperCount).fill(null);
-    this.#authors = new AuthorNumbers(graph.paperCount);
-    this.#isReadable = new Uint8Array(graph.paperCount);
-    this.#worldwide = new Uint32Array(graph.paperCount);
-    this.#pages = new Uint16Array(graph.paperCount);
-    this.#labels = new Uint32Array(graph.paperCount);
-    this.#bylines = new Uint32Array(graph.paperCount);
-    this.#strength = new CitationStrength(graph);
+  constructor(paperCount: number, numberOf: (id: string) => number | undefined) {
+    this.#numberOf = numberOf;
+    this.#titles = new Array<string | null>(paperCount).fill(null);
+    this.#authors = new AuthorNumbers(paperCount);
+    this.#isReadable = new Uint8Array(paperCount);
+    this.#worldwide = new Uint32Array(paperCount);
+    this.#pages = new Uint16Array(paperCount);
+    this.#labels = new Uint32Array(paperCount);
+    this.#bylines = new Uint32Array(paperCount);
   }
 
   addPapers(papers: Iterable<StoredPaper>): void {
     for (const paper of papers) {
-      const number = this.#ids.numberOf(paper.id);
+      const number = this.#numberOf(paper.id);
       if (number === undefined) continue;
       this.#titles[number] = [paper.title, ...paper.shortNames].join(' ');
       if (explaining.test(paper.title)) this.#explains.add(number);
@@ -137,15 +148,7 @@ class FactsCollector {
     }
   }
 
-  addCitations(citations: Iterable<Citation>): void {
-    for (const { citing, cited, ...influence } of citations) {
-      if (influence.mentions === undefined && influence.how === undefined) continue;
-      const [newer, older] = [this.#ids.numberOf(citing), this.#ids.numberOf(cited)];
-      if (newer !== undefined && older !== undefined) this.#strength.set(newer, older, influence);
-    }
-  }
-
-  finish(): KnownPapers {
+  finish(): DescribedPapers {
     const titles = titleWords(this.#titles);
     return {
       titles,
@@ -160,7 +163,6 @@ class FactsCollector {
       pages: this.#pages,
       labels: this.#labels,
       bylines: this.#bylines,
-      strength: this.#strength.arrays,
       names: this.#names.finish(this.#titles.length),
     };
   }

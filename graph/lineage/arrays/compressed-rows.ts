@@ -41,15 +41,17 @@ export function renumberedRows(rows: CompressedRows, oldOf: Uint32Array): Compre
   return { offsets, targets };
 }
 
-/** Sorts short rows by insertion, which takes one pass if they are in order already. */
-function sortRow(targets: Uint32Array, start: number, end: number): void {
-  if (end - start > 200) targets.subarray(start, end).sort();
-  for (let e = start + 1; e < end; e++) {
+/** Sorts by insertion, which takes one pass if the row is nearly in order. Gives that up when it takes several. */
+export function sortRow(targets: Uint32Array, start: number, end: number): void {
+  let moves = 10_000 + 16 * (end - start);
+  for (let e = start + 1; e < end && moves >= 0; e++) {
     const value = targets[e]!;
     let at = e;
     for (; at > start && targets[at - 1]! > value; at--) targets[at] = targets[at - 1]!;
     targets[at] = value;
+    moves -= e - at;
   }
+  if (moves < 0) targets.subarray(start, end).sort();
 }
 
 /** The numbers from 0 to `count` - 1. */
@@ -63,20 +65,6 @@ export function inverse(permutation: Uint32Array): Uint32Array {
   const result = new Uint32Array(permutation.length);
   for (let i = 0; i < permutation.length; i++) result[permutation[i]!] = i;
   return result;
-}
-
-/** Row u is row `formerOf[u]` of `known`, or row u of `fresh` where that is -1. */
-export function joinedRows(known: CompressedRows, fresh: CompressedRows, formerOf: Int32Array): CompressedRows {
-  const offsets = new Uint32Array(formerOf.length + 1);
-  const targets = new Uint32Array(known.targets.length + fresh.targets.length);
-  let end = 0;
-  for (let u = 0; u < formerOf.length; u++) {
-    const rows = formerOf[u]! < 0 ? fresh : known;
-    const row = formerOf[u]! < 0 ? u : formerOf[u]!;
-    for (let e = rows.offsets[row]!; e < rows.offsets[row + 1]!; e++) targets[end++] = rows.targets[e]!;
-    offsets[u + 1] = end;
-  }
-  return { offsets, targets: targets.subarray(0, end) };
 }
 
 /** Sorted rows without loops and repeats, and how many of each there were. */

@@ -97,16 +97,43 @@ export class StringTable extends StringList {
     }
     return undefined;
   }
+
+  /** Like `pick`, but keeps the hash table: only new strings are hashed, and those that follow a freed slot. */
+  pickTable(numbers: Uint32Array, more: StringList): StringTable {
+    const list = this.pick(numbers, more);
+    const { slots: former, length } = this;
+    if (numbers.length > 0.75 * former.length) return new StringTable(list);
+    const entryOf = new Uint32Array(length + 1);
+    const loose: number[] = [];
+    for (let at = 0; at < numbers.length; at++) {
+      if (numbers[at]! < length) entryOf[numbers[at]! + 1] = at + 1;
+      else loose.push(at);
+    }
+    const slots = new Uint32Array(former.length);
+    const firstFree = former.indexOf(0);
+    let isBehindFreed = false;
+    for (let step = 0; step < former.length; step++) {
+      const slot = firstFree + step - (firstFree + step < former.length ? 0 : former.length);
+      const entry = entryOf[former[slot]!]!;
+      if (entry === 0) isBehindFreed = former[slot] !== 0;
+      else if (isBehindFreed) loose.push(entry - 1);
+      else slots[slot] = entry;
+    }
+    for (const number of loose) insert(slots, list, number);
+    return new StringTable(list, slots);
+  }
 }
 
-function slotsFor({ text, starts }: Pick<StringList, 'text' | 'starts'>): Uint32Array {
-  const slots = new Uint32Array(Math.ceil(1.5 * starts.length));
-  for (let number = 0; number < starts.length - 1; number++) {
-    let slot = hashOf(text, starts[number]!, starts[number + 1]!) % slots.length;
-    while (slots[slot] !== 0) slot = slot + 1 === slots.length ? 0 : slot + 1;
-    slots[slot] = number + 1;
-  }
+function slotsFor(list: Pick<StringList, 'text' | 'starts'>): Uint32Array {
+  const slots = new Uint32Array(Math.ceil(1.5 * list.starts.length));
+  for (let number = 0; number < list.starts.length - 1; number++) insert(slots, list, number);
   return slots;
+}
+
+function insert(slots: Uint32Array, { text, starts }: Pick<StringList, 'text' | 'starts'>, number: number): void {
+  let slot = hashOf(text, starts[number]!, starts[number + 1]!) % slots.length;
+  while (slots[slot] !== 0) slot = slot + 1 === slots.length ? 0 : slot + 1;
+  slots[slot] = number + 1;
 }
 
 /** FNV-1a, folded to 30 bits so that it stays a small integer. */

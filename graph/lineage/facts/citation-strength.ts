@@ -78,32 +78,30 @@ export class CitationStrength {
 
   /**
    * Takes over what was known of a former graph's citations.
-   * @param numberOf the number here of each of its papers; -1: none
-   * @param isKept false for papers of this graph whose references were read again
+   * @param keptNumbers the number here of each of its papers whose references were not read again; -1: none
+   * @param numberOf the same for any of its papers
    */
-  addFrom(former: CitationStrength, numberOf: Int32Array, isKept: (paper: number) => boolean): void {
-    const { paperCount, referenceOffsets, referenceTargets } = former.#graph;
+  addFrom(former: CitationStrength, keptNumbers: Int32Array, numberOf: (paper: number) => number): void {
+    const { referenceOffsets, referenceTargets } = former.#graph;
     const { citationCount } = this.#graph;
-    if (former.#mentions === undefined && former.#kinds === undefined) return;
-    for (let paper = 0; paper < paperCount; paper++) {
-      const citing = numberOf[paper]!;
-      if (citing < 0 || !isKept(citing)) continue;
-      for (let e = referenceOffsets[paper]!; e < referenceOffsets[paper + 1]!; e++) {
-        const mentions = former.#mentions?.[e] ?? 0;
-        const kind = former.#kinds?.[e] ?? 0;
-        const at = mentions === 0 && kind === 0 ? -1 : this.#find(citing, numberOf[referenceTargets[e]!]!);
-        // What was read again wins.
-        if (at < 0 || this.#mentions?.[at] || this.#kinds?.[at]) continue;
-        if (mentions > 0) {
-          this.#mentions ??= new Uint8Array(citationCount);
-          this.#weights ??= new Uint16Array(citationCount);
-          this.#mentions[at] = mentions;
-          this.#weights[at] = former.#weights![e]!;
-        }
-        if (kind > 0) {
-          this.#kinds ??= new Uint8Array(citationCount);
-          this.#kinds[at] = kind;
-        }
+    const some = former.#mentions ?? former.#kinds;
+    if (some === undefined) return;
+    const other = former.#kinds ?? some;
+    let paper = 0;
+    for (let e = nextKnown(some, other, 0); e < some.length; e = nextKnown(some, other, e + 1)) {
+      while (referenceOffsets[paper + 1]! <= e) paper++;
+      const at = keptNumbers[paper]! < 0 ? -1 : this.#find(keptNumbers[paper]!, numberOf(referenceTargets[e]!));
+      // What was read again wins.
+      if (at < 0 || this.#mentions?.[at] || this.#kinds?.[at]) continue;
+      if (former.#mentions?.[e]) {
+        this.#mentions ??= new Uint8Array(citationCount);
+        this.#weights ??= new Uint16Array(citationCount);
+        this.#mentions[at] = former.#mentions[e]!;
+        this.#weights[at] = former.#weights![e]!;
+      }
+      if (former.#kinds?.[e]) {
+        this.#kinds ??= new Uint8Array(citationCount);
+        this.#kinds[at] = former.#kinds[e]!;
       }
     }
   }
@@ -149,6 +147,13 @@ export class CitationStrength {
     const at = lowerBound(referenceTargets, referenceOffsets[citing]!, end, cited);
     return at < end && referenceTargets[at] === cited ? at : -1;
   }
+}
+
+/** The first place from `start` on where either array is not 0. */
+function nextKnown(some: Uint8Array, other: Uint8Array, start: number): number {
+  let e = start;
+  while (e < some.length && (some[e]! | other[e]!) === 0) e++;
+  return e;
 }
 
 /** What an array beside `referenceTargets` has of the references of one paper. */

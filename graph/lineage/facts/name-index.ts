@@ -3,8 +3,9 @@
  * OpenAlex carry millions of names, so there is no object for any of them. Names are numbered in the order of their folded form.
  */
 import { fold } from '../../model/folding.ts';
-import { type CompressedRows, identity, joinedRows, transpose } from '../arrays/compressed-rows.ts';
+import { type CompressedRows, identity, transpose } from '../arrays/compressed-rows.ts';
 import { growingUint32 } from '../arrays/growing-arrays.ts';
+import { changedRows, joinedRows, type Renumbering } from '../arrays/renumbering.ts';
 import { type StringList, stringList } from '../arrays/string-table.ts';
 
 export interface NameIndex {
@@ -41,53 +42,64 @@ export class NameCollector {
     const written = [...this.#numberOf.keys()];
     const keys = written.map(sortKey);
     const order = new Uint32Array([...keys.keys()].sort((a, b) => (keys[a]! < keys[b]! ? -1 : 1)));
+    const ofPaper = { offsets, targets: targets.map((pair) => names[pair]!) };
+    numberByPlace(ofPaper.targets, order, order.length);
     return {
       names: stringList(Array.from(order, (name) => written[name]!)),
       shapes: order.map((name) => shapeOf(keys[name]!)),
-      ...rowsInOrder({ offsets, targets: targets.map((pair) => names[pair]!) }, order, order.length),
+      ofPaper,
+      papersOf: transpose(ofPaper, order.length),
     };
   }
 }
 
-/**
- * Joins two indexes, with the same result as collecting all names at once.
- * @param formerOf the number of each paper in `known`; -1: its names are in `fresh`, under its own number
- */
-export function joinedNames(known: NameIndex, fresh: NameIndex, formerOf: Int32Array): NameIndex {
+/** Joins the index of a former graph with that of the fresh papers. The result is the same as collecting all names at once. */
+export function joinedNames(known: NameIndex, fresh: NameIndex, renumbering: Renumbering): NameIndex {
   const count = known.names.length;
-  // Merge the two sorted lists. Until the end, names that only `fresh` has are numbered from `count` on.
-  const merged = growingUint32();
-  let next = 0;
-  const numbers = Array.from(fresh.names, (written, name) => {
-    for (const place = placeOf(known, sortKey(written)); next < place; next++) merged.push(next);
-    if (next < count && known.names.at(next) === written) return next;
-    merged.push(count + name);
-    return count + name;
-  });
-  while (next < count) merged.push(next++);
+  // Until the end, names that only `fresh` has are numbered from `count` on.
+  const places = Array.from(fresh.names, (written) => placeOf(known, sortKey(written)));
+  const numbers = places.map((place, name) =>
+    place < count && known.names.at(place) === fresh.names.at(name) ? place : count + name,
+  );
   const ofFresh = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((name) => numbers[name]!) };
-  const ofPaper = joinedRows(known.ofPaper, ofFresh, formerOf);
-  const isUsed = new Uint8Array(count + fresh.names.length);
-  for (let e = 0; e < ofPaper.targets.length; e++) isUsed[ofPaper.targets[e]!] = 1;
-  const order = merged.toArray().filter((name) => isUsed[name] === 1);
-  return {
-    names: known.names.pick(order, fresh.names),
-    shapes: order.map((name) => (name < count ? known.shapes[name]! : fresh.shapes[name - count]!)),
-    ...rowsInOrder(ofPaper, order, isUsed.length),
-  };
+  const ofPaper = joinedRows(known.ofPaper, ofFresh, renumbering);
+  const order = usedInOrder(ofPaper.targets, count, places);
+  numberByPlace(ofPaper.targets, order, count + places.length);
+  const shapes = new Uint32Array(order.length);
+  const formerRows = new Int32Array(order.length);
+  for (let place = 0; place < order.length; place++) {
+    const name = order[place]!;
+    shapes[place] = name < count ? known.shapes[name]! : fresh.shapes[name - count]!;
+    formerRows[place] = name < count ? name : -1;
+  }
+  const entries = renumbering.fresh.flatMap((paper) =>
+    Array.from(
+      ofPaper.targets.subarray(ofPaper.offsets[paper]!, ofPaper.offsets[paper + 1]!),
+      (name) => [name, paper] as const,
+    ),
+  );
+  const papersOf = changedRows(known.papersOf, formerRows, renumbering, entries);
+  return { names: known.names.pick(order, fresh.names), shapes, ofPaper, papersOf };
 }
 
-/** Numbers the names of `ofPaper`, which are below `count`, by their place in `order`. Changes `ofPaper`. */
-function rowsInOrder(
-  ofPaper: CompressedRows,
-  order: Uint32Array,
-  count: number,
-): Pick<NameIndex, 'ofPaper' | 'papersOf'> {
-  const { targets } = ofPaper;
+/** Merges `count` sorted names with the further ones, each at its place among them, and leaves out those that are not `used`. */
+function usedInOrder(used: Uint32Array, count: number, places: readonly number[]): Uint32Array {
+  const isUsed = new Uint8Array(count + places.length);
+  for (let e = 0; e < used.length; e++) isUsed[used[e]!] = 1;
+  const order = new Uint32Array(isUsed.length);
+  let size = 0;
+  for (let known = 0, further = 0; known + further < isUsed.length; ) {
+    const name = further < places.length && places[further] === known ? count + further++ : known++;
+    if (isUsed[name] === 1) order[size++] = name;
+  }
+  return order.subarray(0, size);
+}
+
+/** Replaces each name, a number below `count`, with its place in `order`. */
+function numberByPlace(names: Uint32Array, order: Uint32Array, count: number): void {
   const numberOf = new Uint32Array(count);
   for (let place = 0; place < order.length; place++) numberOf[order[place]!] = place;
-  for (let e = 0; e < targets.length; e++) targets[e] = numberOf[targets[e]!]!;
-  return { ofPaper, papersOf: transpose(ofPaper, order.length) };
+  for (let e = 0; e < names.length; e++) names[e] = numberOf[names[e]!]!;
 }
 
 /** Finds the first name that does not sort before `text`. */

@@ -3,8 +3,10 @@
  * and without the commonest endings ("clocks" and "clock" are one); words that say nothing of a subject are left out.
  */
 import { searchWords } from '../../model/folding.ts';
-import { type CompressedRows, identity, joinedRows, rowHolds, transpose } from '../arrays/compressed-rows.ts';
+import { type CompressedRows, identity, rowHolds, transpose } from '../arrays/compressed-rows.ts';
 import { growingUint32 } from '../arrays/growing-arrays.ts';
+import { changedRows, joinedRows, type Renumbering } from '../arrays/renumbering.ts';
+import type { Steps } from '../arrays/steps.ts';
 import { StringTable, stringList } from '../arrays/string-table.ts';
 import { stopWords } from './cluster-stop-words.ts';
 
@@ -44,52 +46,95 @@ export function titleWords(titles: readonly (string | null)[]): TitleWords {
     if (title) for (const word of distinctWords(title)) targets.push(numberIn(numberOf, word));
     offsets[paper + 1] = targets.length;
   }
-  const ofPaper = { offsets, targets: targets.toArray() };
-  return { ofPaper, ...vocabulary(new StringTable(stringList([...numberOf.keys()])), ofPaper) };
+  return toTitleWords(new StringTable(stringList([...numberOf.keys()])), { offsets, targets: targets.toArray() });
+}
+
+function toTitleWords(words: StringTable, ofPaper: CompressedRows): TitleWords {
+  const { offsets, targets } = ofPaper;
+  let titled = 0;
+  for (let paper = 1; paper < offsets.length; paper++) if (offsets[paper]! > offsets[paper - 1]!) titled++;
+  const having = new Int32Array(words.length);
+  for (let e = 0; e < targets.length; e++) having[targets[e]!]!++;
+  return { ofPaper, ...vocabulary(words, titled, (word) => having[word]!) };
 }
 
 /**
- * Joins the words of two sets of titles, with the same result as reading all titles at once.
- * @param formerOf the number of each paper in `known`; -1: its title is in `fresh`, under its own number
+ * Joins the words of a former graph with those of the fresh papers. The result is the same as reading all texts at once.
+ * @param texts all further texts, by new number
  */
-export function joinedTitleWords(known: TitleWords, fresh: TitleWords, formerOf: Int32Array): TitleWords {
-  const numbers = Array.from(fresh.words, (word, number) => known.words.numberOf(word) ?? known.words.length + number);
+export function* joinedWords(
+  known: { readonly titles: TitleWords; readonly contents: WordIndex },
+  fresh: TitleWords,
+  texts: ReadonlyMap<number, string>,
+  renumbering: Renumbering,
+): Steps<typeof known> {
+  const { words: former, ofPaper: formerOfPaper } = known.titles;
+  const numbers = Array.from(fresh.words, (word, number) => former.numberOf(word) ?? former.length + number);
   const ofFresh = { ...fresh.ofPaper, targets: fresh.ofPaper.targets.map((word) => numbers[word]!) };
-  const ofPaper = joinedRows(known.ofPaper, ofFresh, formerOf);
-  const { targets } = ofPaper;
-  const order = growingUint32();
-  const numberOf = new Int32Array(known.words.length + fresh.words.length).fill(-1);
-  for (let e = 0; e < targets.length; e++) {
-    const word = targets[e]!;
-    if (numberOf[word]! < 0) {
-      numberOf[word] = order.length;
-      order.push(word);
-    }
-    targets[e] = numberOf[word]!;
+  const ofPaper = joinedRows(formerOfPaper, ofFresh, renumbering);
+  const order = numberByFirstUse(ofPaper.targets, former.length + fresh.words.length);
+  const titles = toTitleWords(former.pickTable(order, fresh.words), ofPaper);
+  yield;
+  const { words, further } = withFurtherTexts(titles, texts);
+  const formerRows = new Int32Array(words.length);
+  for (let word = 0; word < words.length; word++) {
+    const isFormer = word < order.length && order[word]! < former.length;
+    formerRows[word] = isFormer ? order[word]! : (known.contents.words.numberOf(words.at(word)) ?? -1);
   }
-  return { ofPaper, ...vocabulary(new StringTable(known.words.pick(order.toArray(), fresh.words)), ofPaper) };
+  const entries = renumbering.fresh.flatMap((paper) =>
+    wordsOfPaper({ ofTitle: ofPaper, further }, paper).map((word) => [word, paper] as const),
+  );
+  const papersOf = changedRows(known.contents.papersOf, formerRows, renumbering, entries);
+  return { titles, contents: toWordIndex({ words, further, ofTitle: ofPaper, papersOf }) };
+}
+
+/** Numbers the words, which are below `count`, in the order in which they first occur. @returns the former number of each */
+function numberByFirstUse(words: Uint32Array, count: number): Uint32Array {
+  const order = new Uint32Array(count);
+  const numberOf = new Int32Array(count).fill(-1);
+  let size = 0;
+  for (let e = 0; e < words.length; e++) {
+    const word = words[e]!;
+    if (numberOf[word]! < 0) order[(numberOf[word] = size++)] = word;
+    words[e] = numberOf[word]!;
+  }
+  return order.subarray(0, size);
 }
 
 /** @param texts further texts by paper number */
 export function wordIndex(titles: TitleWords, texts: ReadonlyMap<number, string> = new Map()): WordIndex {
-  const { ofPaper: ofTitle, words: known } = titles;
+  const { words, further } = withFurtherTexts(titles, texts);
+  const rows = further.size === 0 ? titles.ofPaper : withFurtherWords(titles.ofPaper, further);
+  return toWordIndex({ words, further, ofTitle: titles.ofPaper, papersOf: transpose(rows, words.length) });
+}
+
+function withFurtherTexts(
+  { ofPaper, words: known }: TitleWords,
+  texts: ReadonlyMap<number, string>,
+): Pick<WordIndex, 'words' | 'further'> {
   const added = new Map<string, number>();
   const further = new Map<number, readonly number[]>();
   for (const [paper, text] of [...texts].sort(([a], [b]) => a - b)) {
     const all = distinctWords(text).map((word) => known.numberOf(word) ?? known.length + numberIn(added, word));
     further.set(
       paper,
-      all.filter((word) => !titleHas(ofTitle, paper, word)),
+      all.filter((word) => !titleHas(ofPaper, paper, word)),
     );
   }
-  const count = known.length + added.size;
-  const words = added.size === 0 ? known : new StringTable(known.pick(identity(count), stringList([...added.keys()])));
-  const rows = further.size === 0 ? ofTitle : withFurtherWords(ofTitle, further);
-  const lengths = new Uint8Array(rows.offsets.length - 1);
-  for (let paper = 0; paper < lengths.length; paper++) {
-    lengths[paper] = Math.min(255, rows.offsets[paper + 1]! - rows.offsets[paper]!);
-  }
-  return { ...vocabulary(words, rows), ofTitle, further, lengths, papersOf: transpose(rows, count) };
+  if (added.size === 0) return { words: known, further };
+  return { words: known.pickTable(identity(known.length + added.size), stringList([...added.keys()])), further };
+}
+
+function toWordIndex(index: Pick<WordIndex, 'words' | 'further' | 'ofTitle' | 'papersOf'>): WordIndex {
+  const { offsets } = index.ofTitle;
+  const lengths = new Uint8Array(offsets.length - 1);
+  for (let paper = 0; paper < lengths.length; paper++)
+    lengths[paper] = Math.min(255, offsets[paper + 1]! - offsets[paper]!);
+  for (const [paper, { length }] of index.further) lengths[paper] = Math.min(255, lengths[paper]! + length);
+  let titled = 0;
+  for (let paper = 0; paper < lengths.length; paper++) if (lengths[paper]! > 0) titled++;
+  const starts = index.papersOf.offsets;
+  return { ...index, lengths, ...vocabulary(index.words, titled, (word) => starts[word + 1]! - starts[word]!) };
 }
 
 /** @param further in the order of the papers */
@@ -114,12 +159,14 @@ function numberIn(numberOf: Map<string, number>, word: string): number {
   return number;
 }
 
-function vocabulary(words: StringTable, { offsets, targets }: CompressedRows): Vocabulary {
-  let titled = 0;
-  for (let paper = 1; paper < offsets.length; paper++) if (offsets[paper]! > offsets[paper - 1]!) titled++;
-  const having = new Float64Array(words.length);
-  for (let e = 0; e < targets.length; e++) having[targets[e]!]!++;
-  return { words, titled, rarities: having.map((count) => Math.log(1 + (titled - count + 0.5) / (count + 0.5))) };
+/** @param having how many papers have a word */
+function vocabulary(words: StringTable, titled: number, having: (word: number) => number): Vocabulary {
+  const rarities = new Float64Array(words.length);
+  for (let word = 0; word < rarities.length; word++) {
+    const count = having(word);
+    rarities[word] = Math.log(1 + (titled - count + 0.5) / (count + 0.5));
+  }
+  return { words, titled, rarities };
 }
 
 export function titleHas({ offsets, targets }: CompressedRows, paper: number, word: number): boolean {
@@ -128,7 +175,10 @@ export function titleHas({ offsets, targets }: CompressedRows, paper: number, wo
 }
 
 /** The words of a paper's title, then those of its further text. */
-export function wordsOfPaper({ ofTitle: { offsets, targets }, further }: WordIndex, paper: number): number[] {
+export function wordsOfPaper(
+  { ofTitle: { offsets, targets }, further }: Pick<WordIndex, 'ofTitle' | 'further'>,
+  paper: number,
+): number[] {
   return [...targets.subarray(offsets[paper]!, offsets[paper + 1]!), ...(further.get(paper) ?? [])];
 }
 

@@ -114,7 +114,7 @@ function imputedTimes(known: Float64Array, years: Int16Array): Float64Array {
 function rankByTime(times: Float64Array, ids: StringList): Uint32Array {
   const papers = new Array<number>(times.length);
   for (let u = 0; u < papers.length; u++) papers[u] = u;
-  // An array, not a typed one: its sort makes use of what is in order already, as nearly all is after a change.
+  // An array, not a typed one: its sort makes use of what is in order already.
   papers.sort((a, b) => {
     const first = times[a]!;
     const second = times[b]!;

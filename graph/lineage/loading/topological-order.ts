@@ -5,6 +5,7 @@
  * a heap instead of a list: of all papers that may come next, the one with the smallest rank does.
  */
 import type { CompressedRows } from '../arrays/compressed-rows.ts';
+import { PaperHeap } from './paper-heap.ts';
 
 /**
  * The place of each paper; papers are given by rank. Row u of `later` holds the papers that must come after u.
@@ -17,7 +18,7 @@ export function topologicalPlaces(later: CompressedRows): Uint32Array {
   const missing = new Uint32Array(count);
   for (let e = 0; e < targets.length; e++) missing[targets[e]!]!++;
   const places = new Uint32Array(count);
-  const ready = new RankHeap(count);
+  const ready = new PaperHeap(count, (a, b) => a - b);
   // Go through the ranks in order. Only papers that had to wait when it was their turn pass through the heap.
   let turn = 0;
   for (let place = 0; place < count; place++) {
@@ -31,46 +32,4 @@ export function topologicalPlaces(later: CompressedRows): Uint32Array {
     }
   }
   return places;
-}
-
-/** Smallest rank first. */
-class RankHeap {
-  readonly #ranks: Uint32Array;
-  #size = 0;
-
-  constructor(capacity: number) {
-    this.#ranks = new Uint32Array(capacity);
-  }
-
-  get isEmpty(): boolean {
-    return this.#size === 0;
-  }
-
-  push(rank: number): void {
-    const ranks = this.#ranks;
-    let place = this.#size++;
-    while (place > 0) {
-      const parent = (place - 1) >> 1;
-      if (ranks[parent]! <= rank) break;
-      ranks[place] = ranks[parent]!;
-      place = parent;
-    }
-    ranks[place] = rank;
-  }
-
-  pop(): number {
-    const ranks = this.#ranks;
-    const smallest = ranks[0]!;
-    const rank = ranks[--this.#size]!;
-    const size = this.#size;
-    let place = 0;
-    for (let child = 1; child < size; child = 2 * place + 1) {
-      if (child + 1 < size && ranks[child + 1]! < ranks[child]!) child++;
-      if (ranks[child]! >= rank) break;
-      ranks[place] = ranks[child]!;
-      place = child;
-    }
-    ranks[place] = rank;
-    return smallest;
-  }
 }

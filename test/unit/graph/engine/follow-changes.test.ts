@@ -5,6 +5,7 @@ import { readHeldGraph } from '../../../../graph/engine/memory/held-graph.ts';
 import type { Citation } from '../../../../graph/model/citation.ts';
 import type { StoredPaper } from '../../../../graph/model/paper.ts';
 import type { GraphChanges, GraphStore } from '../../../../graph/store/graph-store.ts';
+import { withoutHashTables } from '../../../support/hash-tables.ts';
 import { storedPaper, storeWith } from './small-graph.ts';
 
 const readAll = async (store: GraphStore) => readHeldGraph(store, await store.version());
@@ -65,8 +66,8 @@ describe('what is held of a graph', () => {
           for (const changes of steps) await withKnownEnds(store, changes);
           const followed = await followChanges(store, held, await store.version());
           const now = await readAll(store);
-          expect(followed?.graph).toEqual(now.graph);
-          expect(followed?.known).toEqual(now.known);
+          expect(withoutHashTables(followed?.graph)).toEqual(withoutHashTables(now.graph));
+          expect(withoutHashTables(followed?.known)).toEqual(withoutHashTables(now.known));
           await store.close();
         },
       ),
@@ -84,7 +85,9 @@ describe('what is held of a graph', () => {
     });
     const held = await readAll(store);
     const { version } = await store.apply({ moves: [{ from: 'a', to: 'b' }] });
-    expect(await followChanges(store, held, version)).toEqual(await readAll(store));
+    expect(withoutHashTables(await followChanges(store, held, version))).toEqual(
+      withoutHashTables(await readAll(store)),
+    );
   });
 
   it('is read whole when the store does not know what changed', async () => {
