@@ -54,6 +54,18 @@ export function sortRow(targets: Uint32Array, start: number, end: number): void 
   if (moves < 0) targets.subarray(start, end).sort();
 }
 
+/** Gives `count` rows from row `to` on the lengths that `source` has from row `from` on. */
+export function continueOffsets(
+  offsets: Uint32Array,
+  to: number,
+  source: Uint32Array,
+  from: number,
+  count: number,
+): void {
+  const shift = offsets[to]! - source[from]!;
+  for (let at = 1; at <= count; at++) offsets[to + at] = source[from + at]! + shift;
+}
+
 /** The numbers from 0 to `count` - 1. */
 export function identity(count: number): Uint32Array {
   const numbers = new Uint32Array(count);

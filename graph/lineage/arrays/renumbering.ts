@@ -2,7 +2,7 @@
  * Carries arrays over a change that gives the papers new numbers. Nearly all papers keep their neighbours in the order, so the
  * arrays are copied in long runs.
  */
-import { type CompressedRows, sortRow } from './compressed-rows.ts';
+import { type CompressedRows, continueOffsets, sortRow } from './compressed-rows.ts';
 
 export interface Renumbering {
   readonly count: number;
@@ -56,10 +56,8 @@ export function joinedRows(known: CompressedRows, fresh: CompressedRows, { count
   const targets = new Uint32Array(known.targets.length + fresh.targets.length);
   for (const { isFresh, from, to, length } of runs) {
     const rows = isFresh ? fresh : known;
-    const starts = rows.offsets;
-    const shift = offsets[to]! - starts[from]!;
-    targets.set(rows.targets.subarray(starts[from]!, starts[from + length]!), offsets[to]);
-    for (let at = 1; at <= length; at++) offsets[to + at] = starts[from + at]! + shift;
+    targets.set(rows.targets.subarray(rows.offsets[from]!, rows.offsets[from + length]!), offsets[to]);
+    continueOffsets(offsets, to, rows.offsets, from, length);
   }
   return { offsets, targets: targets.subarray(0, offsets[count]) };
 }

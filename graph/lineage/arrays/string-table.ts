@@ -2,6 +2,8 @@
  * Stores many short strings, such as ids and words, in typed arrays. They open from a snapshot without being parsed, and the
  * garbage collector has nothing to visit.
  */
+import { continueOffsets } from './compressed-rows.ts';
+
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
@@ -27,14 +29,15 @@ export class StringList {
     return decoder.decode(this.text.subarray(this.starts[number]!, this.starts[number + 1]!));
   }
 
-  /** Compares two of the strings by code points. */
-  compare(a: number, b: number): number {
-    const { text, starts } = this;
-    const endOfA = starts[a + 1]!;
-    const endOfB = starts[b + 1]!;
-    let i = starts[a]!;
-    let j = starts[b]!;
-    for (; i < endOfA && j < endOfB; i++, j++) if (text[i] !== text[j]) return text[i]! - text[j]!;
+  /** Compares string `a` with string `b` of `other` by code points. */
+  compare(a: number, b: number, other: StringList = this): number {
+    const { text } = this;
+    const otherText = other.text;
+    const endOfA = this.starts[a + 1]!;
+    const endOfB = other.starts[b + 1]!;
+    let i = this.starts[a]!;
+    let j = other.starts[b]!;
+    for (; i < endOfA && j < endOfB; i++, j++) if (text[i] !== otherText[j]) return text[i]! - otherText[j]!;
     return endOfA - i - (endOfB - j);
   }
 
@@ -43,14 +46,13 @@ export class StringList {
     const text = new Uint8Array(this.text.length + more.text.length);
     const starts = new Uint32Array(numbers.length + 1);
     for (let at = 0; at < numbers.length; ) {
-      const list = numbers[at]! < this.length ? this : more;
-      const base = list === this ? 0 : this.length;
-      const from = list.starts[numbers[at]! - base]!;
-      const to = starts[at]!;
+      const [list, base] = numbers[at]! < this.length ? [this, 0] : [more, this.length];
+      const first = numbers[at]! - base;
       // Copy consecutive strings in one piece: after a change, nearly all are.
-      let next = numbers[at]! - base;
-      while (next < list.length && numbers[at] === base + next) starts[++at] = to + list.starts[++next]! - from;
-      text.set(list.text.subarray(from, list.starts[next]!), to);
+      const count = runLength(numbers, at, base + list.length);
+      text.set(list.text.subarray(list.starts[first]!, list.starts[first + count]!), starts[at]);
+      continueOffsets(starts, at, list.starts, first, count);
+      at += count;
     }
     return new StringList({ text: text.subarray(0, starts[numbers.length]!), starts });
   }
@@ -58,6 +60,15 @@ export class StringList {
   *[Symbol.iterator](): Iterator<string> {
     for (let number = 0; number < this.length; number++) yield this.at(number);
   }
+}
+
+/** Counts how many numbers from `start` on are consecutive and below `limit`. */
+function runLength(numbers: Uint32Array, start: number, limit: number): number {
+  const shift = numbers[start]! - start;
+  const end = Math.min(numbers.length, limit - shift);
+  let at = start;
+  while (at < end && numbers[at] === at + shift) at++;
+  return at - start;
 }
 
 export function stringList(strings: readonly string[]): StringList {

@@ -3,7 +3,6 @@
  * *place*: their former number, or a higher one if they are new. A paper with another date counts as removed and new.
  */
 import { type CitationGraph, citersOf, paperFlags, referencesOf, unknownYear } from '../arrays/citation-graph.ts';
-import { identity } from '../arrays/compressed-rows.ts';
 import { type StringList, stringList } from '../arrays/string-table.ts';
 import type { PaperRow } from './collect-topology.ts';
 import { imputedYear } from './impute-years.ts';
@@ -43,7 +42,6 @@ export class ChangedTopology {
   readonly removed: readonly Ends[];
   /** Papers without a year whose imputed one is not the same as before. */
   readonly reimputed: number[] = [];
-  readonly #ids: StringList;
   readonly #references: ReadonlyMap<number, Uint32Array>;
   readonly #citers: ReadonlyMap<number, Uint32Array>;
 
@@ -55,7 +53,6 @@ export class ChangedTopology {
     this.flags = filled(new Uint8Array(room), former.flags);
     this.newIds = stringList(this.#place(change.papers));
     this.count = former.paperCount + this.newIds.length;
-    this.#ids = former.ids.pick(identity(this.count), this.newIds);
     const there = new Set(this.changed.values());
     this.gone = new Set([...change.touched].filter((paper) => !there.has(paper)));
     const [before, after] = [this.#formerCitations(change), this.#givenCitations(change)];
@@ -92,7 +89,10 @@ export class ChangedTopology {
     const second = this.times[b]!;
     if (first !== second && !(Number.isNaN(first) && Number.isNaN(second)))
       return first < second || Number.isNaN(second) ? -1 : 1;
-    return this.#ids.compare(a, b);
+    const { ids, paperCount } = this.former;
+    const own = a < paperCount ? a : a - paperCount;
+    const list = a < paperCount ? ids : this.newIds;
+    return b < paperCount ? list.compare(own, b, ids) : list.compare(own, b - paperCount, this.newIds);
   };
 
   /** False for a citation against time. */

@@ -79,7 +79,8 @@ export function* applyTimePolicy(
   const groups = mutualGroups(components);
   yield;
   const cited = groups.length === 0 ? new Uint32Array() : (timesCited ?? citationCounts(references));
-  for (const members of groups) breakCycles(references, dates, state, oldestFirst(members, dates, cited));
+  const local = new Int32Array(count).fill(-1);
+  for (const members of groups) breakCycles(references, dates, state, oldestFirst(members, dates, cited), local);
   yield;
   const acyclic = groups.length === 0 ? precedence : precedenceRows(references, state, firsts);
   return {
@@ -156,11 +157,19 @@ function oldestFirst(members: Uint32Array, { firstDays }: DatedPapers, cited: Ui
   return members.toSorted((a, b) => firstDays[a]! - firstDays[b]! || cited[b]! - cited[a]! || a - b);
 }
 
-/** Drops citations among the members, oldest first, until no circle is left; sure ones first become binding. */
-function breakCycles(references: CompressedRows, dates: DatedPapers, state: Uint8Array, members: Uint32Array): void {
-  const local = new Map<number, number>();
+/**
+ * Drops citations among the members, oldest first, until no circle is left; sure ones first become binding.
+ * @param local working memory by rank, -1 before and after
+ */
+function breakCycles(
+  references: CompressedRows,
+  dates: DatedPapers,
+  state: Uint8Array,
+  members: Uint32Array,
+  local: Int32Array,
+): void {
   members.forEach((u, i) => {
-    local.set(u, i);
+    local[u] = i;
   });
   const binding = { from: [] as number[], to: [] as number[] };
   const sure: CandidateArcs = { from: [], to: [], at: [] };
@@ -168,8 +177,8 @@ function breakCycles(references: CompressedRows, dates: DatedPapers, state: Uint
   members.forEach((u, i) => {
     for (let e = references.offsets[u]!; e < references.offsets[u + 1]!; e++) {
       const v = references.targets[e]!;
-      const j = local.get(v);
-      if (j === undefined) continue;
+      const j = local[v]!;
+      if (j < 0) continue;
       if (state[e] === againstTime) {
         binding.from.push(j);
         binding.to.push(i);
@@ -181,6 +190,7 @@ function breakCycles(references: CompressedRows, dates: DatedPapers, state: Uint
       arcs.at.push(e);
     }
   });
+  for (const u of members) local[u] = -1;
   dropBackward(members.length, sure, binding, state);
   dropBackward(members.length, unsure, binding, state);
 }
