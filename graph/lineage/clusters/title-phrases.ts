@@ -2,7 +2,7 @@
  * Finds the phrases by which the titles of one group differ from those of the others.
  *
  * Source: class-based TF-IDF (Grootendorst, "BERTopic", 2022): score = tf · ln(1 + A / f), with tf the count of a term in the
- * group, f its count in all, A the mean number of terms per group. Unlike there, a term has one to three words, phrases weigh
+ * group, f its count in all, A the mean number of terms per group. Unlike there, a term has one to four words, phrases weigh
  * double, tf counts only what exceeds the other groups' rate, and each term goes to one group at most.
  */
 import { stopWords } from '../facts/cluster-stop-words.ts';
@@ -28,9 +28,11 @@ interface Term {
   total: number;
   /** Titles in which it ends a noun phrase. */
   last: number;
+  /** Titles by the content word that precedes it. */
+  readonly before: Map<string, number>;
 }
 
-const maxWords = 3;
+const maxWords = 4;
 /** Only titles in sentence case show which words are proper names. */
 const sentenceCaseVotes = 3;
 const minLast = 0.25;
@@ -45,12 +47,12 @@ const commonShare = 0.06;
 /** These words may be part of a phrase, but name nothing alone. */
 const vagueWords = new Set(
   `analysis application association data design development effect evidence factor framework general high impact large level
-  method model multiple problem result role scale system theory tool type volume year`
+  method model multiple future problem result role scale system theory tool type volume year`
     .split(/\s+/)
     .map(stem),
 );
 /** A phrase does not cross these words. */
-const joiningWords = new Set('among across associated based during following novel versus'.split(' '));
+const joiningWords = new Set('among across associated based beyond during following novel versus'.split(' '));
 
 /** Returns the terms of each group, best first, in lower case except for acronyms and proper names. */
 export function titlePhrases(groups: readonly (readonly string[])[], options: PhraseOptions): string[][] {
@@ -90,10 +92,15 @@ function scoredTerms(
   return scored.sort((a, b) => b.score - a.score || a.group - b.group || (a.term.key < b.term.key ? -1 : 1));
 }
 
-/** Discounts terms that seldom end a noun phrase: adjectives, and fragments such as "symptoms of prolonged". */
-function wholeness({ key, last, total }: Term): number {
+/**
+ * Returns 0 for fragments: terms that mostly follow one word ("Trade Center responders"), and terms that seldom end a noun
+ * phrase ("mental", "regularly interspaced"). Of the latter, acronyms and names of several words are only discounted.
+ */
+function wholeness(term: Term): number {
+  const { last, total, before } = term;
+  if (Math.max(0, ...before.values()) >= mostlyWithin * total) return 0;
   if (last >= minLast * total) return 1;
-  return key.includes(' of ') ? 0 : 0.4;
+  return /^\S+[\p{Lu}\d]\S*$|^\p{Lu}\S*(?: \p{Lu}\S*)+$/u.test(usualSpelling(term)) ? 0.4 : 0;
 }
 
 function countTerms(groups: readonly (readonly string[])[]): Term[] {
@@ -101,8 +108,17 @@ function countTerms(groups: readonly (readonly string[])[]): Term[] {
   groups.forEach((titles, group) => {
     for (const title of titles) {
       const votes = isSentenceCase(title) ? sentenceCaseVotes : 1;
-      for (const [key, { spelling, isLast }] of new Map(termsOf(title).map((each) => [keyOf(each.spelling), each]))) {
-        const term = terms.get(key) ?? { key, spellings: new Map(), counts: new Map(), total: 0, last: 0 };
+      for (const [key, { spelling, isLast, before }] of new Map(
+        termsOf(title).map((each) => [keyOf(each.spelling), each]),
+      )) {
+        const term = terms.get(key) ?? {
+          key,
+          spellings: new Map(),
+          counts: new Map(),
+          before: new Map(),
+          total: 0,
+          last: 0,
+        };
         terms.set(key, term);
         term.spellings.set(
           spelling,
@@ -111,6 +127,7 @@ function countTerms(groups: readonly (readonly string[])[]): Term[] {
         term.counts.set(group, (term.counts.get(group) ?? 0) + 1);
         term.total++;
         if (isLast) term.last++;
+        if (before !== undefined) term.before.set(before, (term.before.get(before) ?? 0) + 1);
       }
     }
   });
@@ -122,20 +139,23 @@ const notWords =
   /(?:\bhttps?\s*:\s*\/\s*\/|\bwww\.)\s*\S*|\S+\.(?:com|edu|html?|io|net|org)(?![\p{L}\p{N}])\S*|['’]s(?!\p{L})/giu;
 
 /**
- * Lists runs of one to three words. None crosses punctuation, a URL, or a stop word other than "of".
- * `isLast`: no content word follows.
+ * Lists runs of one to four words. None crosses punctuation, a URL, or a stop word other than "of".
+ * `isLast`: no content word follows, nor an article as after a verb. `before`: the content word that precedes it, in lower case.
  */
-export function termsOf(text: string): { spelling: string; isLast: boolean }[] {
+export function termsOf(text: string): { spelling: string; isLast: boolean; before?: string }[] {
   const plain = lowerExceptNames(text.replace(/[‐‑–]/g, '-')).replace(notWords, (piece) =>
     /^['’]/.test(piece) ? '' : ',',
   );
   return plain.split(/[^\p{L}\p{N}\s'’-]+|\s-\s/u).flatMap((clause) => {
     const words = clause.split(/[\s'’]+/).filter((word) => /\p{L}/u.test(word) || /^\d+$/.test(word));
     const isContent = words.map(isContentWord);
+    const endsPhrase = words.map((_, at) => !isContent[at + 1] && !/^(?:an?|the)$/i.test(words[at + 1] ?? ''));
     const terms = [];
     for (let from = 0; from < words.length; from++) {
+      const before = isContent[from - 1] ? { before: words[from - 1]!.toLowerCase() } : {};
       for (let to = from; isContent[from] && to < Math.min(from + maxWords, words.length); to++) {
-        if (isContent[to]) terms.push({ spelling: words.slice(from, to + 1).join(' '), isLast: !isContent[to + 1] });
+        if (isContent[to])
+          terms.push({ spelling: words.slice(from, to + 1).join(' '), isLast: endsPhrase[to]!, ...before });
         else if (words[to] !== 'of') break;
       }
     }

@@ -3,6 +3,7 @@ import type { ClusterLabel } from '../../../lineage/clusters/cluster-labels.ts';
 import { papersOfName, writtenName } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { distinctWords } from '../../../lineage/facts/title-words.ts';
+import { nameInTitle } from '../../../model/paper-label.ts';
 import { shorten } from '../../../model/shorten.ts';
 
 type TopicFacts = Pick<PaperFacts, 'topics' | 'notes'>;
@@ -38,7 +39,7 @@ export function subjectNames(
       ? coveringTopics(facts, members, (topic) => everywhere.get(topic)! / all.length)
       : ownTopic(facts, members, everywhere, terms);
     const keyTitles = papers
-      .map((paper) => shorten(titles[paper] ?? '', maxTitleLength))
+      .map((paper) => nameInTitle(titles[paper] ?? '') ?? shorten(titles[paper] ?? '', maxTitleLength))
       .filter((title) => title !== '');
     const choices = [topics.length <= maxJoined ? topics : [], terms, keyTitles.filter(isFree).slice(0, 1)];
     const name = choices.map((each) => each.filter(isFree)).find(({ length }) => length > 0) ?? [`cluster ${at + 1}`];

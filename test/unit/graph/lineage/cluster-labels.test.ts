@@ -71,6 +71,14 @@ describe('clusterLabels', () => {
     expect(label(clusters, false)[0]!.terms[0]).toBe('multicast');
   });
 
+  it('names a cluster by no piece of a longer name, no adjective and no verb', () => {
+    const titles = ['Sleep', 'Asthma', 'Grief'].flatMap((word) => [
+      `${word} in World Trade Center responders`,
+      `Mapping the mental ${word.toLowerCase()}`,
+    ]);
+    expect(label([titles, ['Logic', 'Logic', 'Logic']])[0]!.terms).toEqual(['world trade center responders']);
+  });
+
   it('takes no term of fewer than three texts, and is content without titles', () => {
     expect(label([['Rare words only', 'Another thing']])[0]!.terms).toEqual([]);
     const { graph } = draw({ papers: { a: 2000 }, citations: [] });
