@@ -3,14 +3,31 @@
  * Rows are placed by the same function that places them on the page, with widths in characters.
  */
 import { labelsOf, type Paper, type StemmaAnswer, shorten } from '../../graph/index.ts';
-import { type PlacedPaper, type StemmaRows, stemmaRows, textSpacing } from '../../graph/layout/stemma-rows.ts';
+import {
+  branchRanks,
+  branchStrength,
+  type PlacedPaper,
+  paperWeight,
+  type StemmaRows,
+  stemmaRows,
+  textSpacing,
+} from '../../graph/layout/stemma-rows.ts';
 
 export function drawTree(answer: StemmaAnswer, columns: number): string {
   const rows = placeRows(answer);
   return rows !== null && rows.width <= columns ? drawRows(answer, rows) : drawOutline(answer);
 }
 
-function placeRows({ query, roots, papers }: StemmaAnswer): StemmaRows | null {
+function weighed({ query, papers, citations }: StemmaAnswer) {
+  const strengths = new Map(citations.map((each) => [`${each.citing} ${each.cited}`, branchStrength(each)]));
+  return papers.map(({ paper, parent, listed }) => {
+    const link = query.direction === 'ancestors' ? `${parent} ${paper.id}` : `${paper.id} ${parent}`;
+    return { id: paper.id, parent, weight: paperWeight(paper, listed, strengths.get(link)) };
+  });
+}
+
+function placeRows(answer: StemmaAnswer): StemmaRows | null {
+  const { query, roots, papers } = answer;
   const [root] = roots;
   // Rows have one root; a topic of several papers is drawn as an outline for each.
   if (roots.length !== 1 || root === undefined) return null;
@@ -18,6 +35,7 @@ function placeRows({ query, roots, papers }: StemmaAnswer): StemmaRows | null {
   const tree = {
     direction: query.direction,
     papers: shown.map(({ paper, parent }) => ({ id: paper.id, parent, year: paper.year })),
+    weights: new Map(weighed(answer).map(({ id, weight }) => [id, weight])),
   };
   const widths = new Map([...labelsIn(shown)].map(([id, label]) => [id, label.length]));
   return stemmaRows(tree, widths, textSpacing);
@@ -97,11 +115,14 @@ class TextCanvas {
   }
 }
 
-/** Each paper under the one it hangs from, oldest first. */
-export function drawOutline({ roots, papers }: StemmaAnswer): string {
+/** Each paper under the one it hangs from, the heaviest branch first. */
+export function drawOutline(answer: StemmaAnswer): string {
+  const { roots, papers } = answer;
+  const ranks = branchRanks(weighed(answer));
   const children = new Map<string | null, StemmaAnswer['papers'][number][]>();
   for (const each of papers) children.set(each.parent, [...(children.get(each.parent) ?? []), each]);
-  for (const group of children.values()) group.sort(byYear);
+  for (const group of children.values())
+    group.sort((a, b) => ranks.get(b.paper.id)! - ranks.get(a.paper.id)! || byYear(a, b));
   const lines: string[] = [];
   const walk = (id: string | null, indent: string) => {
     const group = children.get(id) ?? [];

@@ -7,6 +7,7 @@
  * trunks from papers down to their children's rows pass through no label: see `stemma-rows-space.ts`.
  */
 import { StemmaError } from '../model/errors.ts';
+import { branchRanks } from './branch-weight.ts';
 import {
   type SidedPaper,
   type StemmaPaper,
@@ -17,6 +18,7 @@ import {
 } from './stemma-rows-axis.ts';
 import { RowSpace } from './stemma-rows-space.ts';
 
+export { branchRanks, branchStrength, paperWeight } from './branch-weight.ts';
 export { type SidedPaper, type StemmaPaper, type StemmaSpacing, sharedAxis };
 
 export interface StemmaTree {
@@ -24,6 +26,8 @@ export interface StemmaTree {
   readonly direction: 'descendants' | 'ancestors';
   /** The root first; its parent is null. */
   readonly papers: readonly StemmaPaper[];
+  /** See `rowsOnAxis`. */
+  readonly weights?: ReadonlyMap<string, number>;
 }
 
 export interface PlacedPaper {
@@ -76,7 +80,7 @@ export function stemmaRows(
   checkTree(tree.papers);
   const dated = datedTree(tree.papers);
   const axis = timeAxis(dated, tree.direction, spacing);
-  const rowOf = rowsOnAxis(dated, axis.xOf, labelWidths, spacing.gap);
+  const rowOf = rowsOnAxis(dated, axis.xOf, labelWidths, spacing.gap, tree.weights);
   return finished(tree, dated, axis, labelWidths, rowOf);
 }
 
@@ -95,6 +99,7 @@ export function rowsOnAxis(
   weights?: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, number> {
   const rows = new RowSpace(gap);
+  const ranks = weights && branchRanks(papers.map((paper) => ({ ...paper, weight: weights.get(paper.id) })));
   const rowOf = new Map<string, number>();
   const waiting: { branch: Branch; from: number; below: number }[] = [];
   for (const branch of branches(papers, xOf, labelWidths, weights).reverse()) {
@@ -108,7 +113,7 @@ export function rowsOnAxis(
     // What is pushed last is placed first: the children of the rightmost paper of the row.
     line.forEach((branch, i) => {
       const children = branch.children.filter((child) => child !== line[i + 1]);
-      for (const child of weights === undefined ? children : lightestFirst(children)) {
+      for (const child of ranks === undefined ? children : lightestFirst(children, ranks)) {
         waiting.push({ branch: child, from: branch.x, below: row });
       }
     });
@@ -116,10 +121,8 @@ export function rowsOnAxis(
   return rowOf;
 }
 
-/** Discounts large branches, which would push a well-known paper with few heirs far down. */
-function lightestFirst(children: readonly Branch[]): Branch[] {
-  const rank = ({ weight, size }: Branch): number => weight / size ** 0.75;
-  return [...children].sort((a, b) => rank(a) - rank(b) || b.x - a.x || (a.id < b.id ? 1 : -1));
+function lightestFirst(children: readonly Branch[], ranks: ReadonlyMap<string, number>): Branch[] {
+  return [...children].sort((a, b) => ranks.get(a.id)! - ranks.get(b.id)! || b.x - a.x || (a.id < b.id ? 1 : -1));
 }
 
 function checkTree(papers: readonly StemmaPaper[]): void {

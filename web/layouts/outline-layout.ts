@@ -1,8 +1,9 @@
 /**
  * The stemma on a narrow stage, from top to bottom: one row a paper, each under the paper it hangs from and set in by one
- * step. Children stand in the order of their years, away from the root. In a tree that goes both ways, older papers stand above
+ * step. The heaviest branches come first. In a tree that goes both ways, older papers stand above
  * their root, so that they cannot be taken for papers that build on it.
  */
+import { branchRanks } from '../../graph/layout/stemma-rows.ts';
 import type { PlacedLine, PlacedNode, Scene } from './scene.ts';
 import { type StemmaInput, stemmaRadius } from './stemma-layout.ts';
 
@@ -71,6 +72,9 @@ function inOutlineOrder(papers: readonly StemmaInput[]): Row[] {
     if (siblings === undefined) children.set(parent, [paper]);
     else siblings.push(paper);
   }
+  const ranks = branchRanks(papers);
+  const byPlace = (a: StemmaInput, b: StemmaInput) =>
+    sideRank[a.side] - sideRank[b.side] || ranks.get(b.id)! - ranks.get(a.id)! || byYear(a, b);
   const tops = children.get(null) ?? [];
   const order: Row[] = [];
   const waiting = [...tops]
@@ -89,8 +93,8 @@ function inOutlineOrder(papers: readonly StemmaInput[]): Row[] {
 
 const sideRank = { root: 0, older: 1, newer: 2 } as const;
 
-function byPlace(a: StemmaInput, b: StemmaInput): number {
-  if (a.side !== b.side) return sideRank[a.side] - sideRank[b.side];
+/** Away from the root. */
+function byYear(a: StemmaInput, b: StemmaInput): number {
   const [x, y] = [a.year ?? 9999, b.year ?? 9999];
   return (a.side === 'older' ? y - x : x - y) || (a.id < b.id ? -1 : 1);
 }

@@ -1,5 +1,5 @@
 /** From the server's family trees to the one picture that map and list draw. */
-import type { Citation } from '../../graph/model/citation.ts';
+import { branchStrength } from '../../graph/layout/stemma-rows.ts';
 import type { Paper, StemmaAnswer } from '../api/client.ts';
 import type { Answer, AnswerCitation, AnswerPaper } from '../state/answer.ts';
 import { joinedTrees } from './joined-trees.ts';
@@ -36,11 +36,11 @@ function passingIn(answers: readonly StemmaAnswer[], direction: StemmaAnswer['qu
   return answers.find(({ query }) => query.direction === direction)?.inPassing ?? 0;
 }
 
-function distinctCitations(citations: readonly Pick<Citation, 'citing' | 'cited' | 'quote'>[]): AnswerCitation[] {
-  const byKey = new Map(
-    citations.map(({ citing, cited, quote }) => [`${citing}\n${cited}`, { citing, cited, ...(quote && { quote }) }]),
-  );
-  return [...byKey.values()].map((citation) => ({ ...citation, strength: 0 }));
+function distinctCitations(citations: StemmaAnswer['citations']): AnswerCitation[] {
+  const byKey = new Map(citations.map((citation) => [`${citation.citing}\n${citation.cited}`, citation]));
+  return [...byKey.values()].map(({ citing, cited, quote, ...evidence }) => {
+    return { citing, cited, ...(quote && { quote }), strength: branchStrength(evidence) };
+  });
 }
 
 function sumOfCuts(answers: readonly StemmaAnswer[]): Answer['truncated'] {

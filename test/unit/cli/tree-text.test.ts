@@ -100,6 +100,24 @@ describe('a family tree in text', () => {
     ]);
   });
 
+  it('puts the most cited branch first, unless it cites its parent only in passing', () => {
+    const cited = (each: Paper, citations: number) => ({
+      paper: { ...each, counts: { references: 0, citations } },
+      parent: 'paxos',
+    });
+    const tree = answer(paxos, [cited(simple, 10), cited(chubby, 40), cited(raft, 30)]);
+    const order = (given: StemmaAnswer, columns: number) =>
+      drawTree(given, columns).match(/(?<=● |\d {2})(Paxos Made|Chubby|Raft)/g);
+    const inPassing = {
+      ...tree,
+      citations: [{ citing: 'chubby', cited: 'paxos', sources: [], how: 'background' as const }],
+    };
+    for (const columns of [20, 200]) {
+      expect(order(tree, columns)).toEqual(['Chubby', 'Raft', 'Paxos Made']);
+      expect(order(inPassing, columns)).toEqual(['Raft', 'Paxos Made', 'Chubby']);
+    }
+  });
+
   it('no label hides another, whatever the tree', () => {
     const tree = fc.array(fc.record({ parent: fc.nat(), after: fc.nat(6), length: fc.integer({ min: 1, max: 12 }) }), {
       maxLength: 25,
