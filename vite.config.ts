@@ -75,7 +75,8 @@ export default defineConfig({
     assetsInlineLimit: 0,
     // Most of it is Cytoscape, which every view needs; `npm run bench:web` holds the whole to 200 kB compressed.
     chunkSizeWarningLimit: 650,
-    rolldownOptions: { checks },
+    // One file compresses better than many small ones.
+    rolldownOptions: { checks, output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } } },
   },
   oxc,
   server: { proxy: { '/api': 'http://127.0.0.1:4747', '/healthz': 'http://127.0.0.1:4747' } },

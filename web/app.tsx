@@ -10,7 +10,7 @@ import { Examples } from './panels/examples.tsx';
 import { Failure } from './panels/failure.tsx';
 import { Help } from './panels/help/help.tsx';
 import { useKeptFocus } from './panels/keep-focus.ts';
-import { PaperPanel } from './panels/paper/paper-panel.tsx';
+import { onDemand } from './panels/on-demand.tsx';
 import { SearchBox } from './panels/search/search-box.tsx';
 import { Tray } from './panels/tray/tray.tsx';
 import { EmptyGraph, Waiting } from './panels/waiting.tsx';
@@ -19,7 +19,10 @@ import { ShareMenu } from './share/share-menu.tsx';
 import { ExplorerContext, useExplorer } from './state/context.ts';
 import type { Explorer } from './state/explorer.ts';
 import { ThemeSwitch } from './theme/theme-switch.tsx';
-import { type View, views } from './views/views.ts';
+import { allViews } from './views/all-views.ts';
+import { NetworkSwitch } from './views/network/network-switch.tsx';
+
+const PaperPanel = onDemand(async () => (await import('./panels/paper/paper-panel.tsx')).PaperPanel);
 
 export function App({ explorer }: { readonly explorer: Explorer }) {
   return (
@@ -55,6 +58,7 @@ function Header() {
       <WorkspaceMenu />
       <SearchBox />
       <Examples />
+      <NetworkSwitch />
       <button type="button" class="button" onClick={() => actions.openAdding()}>
         Add papers
       </button>
@@ -71,7 +75,7 @@ function Columns() {
   const { question } = state.value;
   // Controls show what was asked last, also while its answer is on the way.
   const now = answered?.question.ask === question.ask ? { ...answered, question } : answered;
-  const view: View | undefined = views.find(({ kind }) => kind.ask === now?.question.ask);
+  const view = allViews.find(({ kind }) => kind.ask === now?.question.ask);
   const isPaperOpen = state.value.paper !== null;
   const column = useRef<HTMLElement>(null);
   const list = useRef<HTMLDivElement>(null);

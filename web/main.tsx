@@ -4,7 +4,7 @@ import { createApi } from './api/client.ts';
 import { besidePage } from './api/request.ts';
 import { App } from './app.tsx';
 import { createExplorer } from './state/explorer.ts';
-import { views } from './views/views.ts';
+import { allViews } from './views/all-views.ts';
 import './theme/tokens.css';
 import './theme/base.css';
 import './theme/shell.css';
@@ -17,7 +17,7 @@ import './panels/paper/paper.css';
 import './panels/tray/tray.css';
 import './panels/help/help.css';
 
-const kinds = views.map(({ kind }) => kind);
+const kinds = allViews.map(({ kind }) => kind);
 const explorer = createExplorer(createApi(), kinds, {
   read: () => `${location.pathname}${location.search}${location.hash}`,
   push: (address) => history.pushState(null, '', besidePage(address)),

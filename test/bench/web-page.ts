@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 /**
  * What the page costs in a browser, in milliseconds of its main thread: from the address to a field of 300 papers that
- * answers, a move of the mouse, and a frame while the map is dragged. One server, one browser, about a minute.
+ * answers, the switch to its network, a move of the mouse, and a frame while the map is dragged. One server, one browser, about a minute.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -45,8 +45,14 @@ export async function* pageCosts(): AsyncGenerator<PageCost> {
     const starts: number[] = [];
     for (let run = 0; run < runs; run++) starts.push(await answering(browser, url));
     yield { what: 'page answers, 300 papers', ms: median(starts), goal: '400' };
+    const switches: number[] = [];
+    for (let run = 0; run < runs; run++) switches.push(await switchingToNetwork(browser, url));
+    yield { what: 'network of 300 papers, laid out and drawn', ms: median(switches), goal: '1000' };
+    const network = await mouseCosts(browser, `${url}?view=network&`, 300);
+    yield { what: 'one mouse move over this network', ms: network.move, goal: '16' };
+    yield { what: 'a frame while dragging it', ms: network.frame, goal: '16' };
     for (const { papers, ...goals } of sizes) {
-      const { move, frame } = await mouseCosts(browser, url, papers);
+      const { move, frame } = await mouseCosts(browser, `${url}?`, papers);
       yield { what: `one mouse move over ${papers} papers`, ms: move, goal: goals.move };
       yield { what: `a frame while dragging ${papers} papers`, ms: frame, goal: goals.frame };
     }
@@ -74,11 +80,30 @@ async function answering(browser: Browser, url: string): Promise<number> {
   }
 }
 
+/** From the click on Network until it is drawn, with loading and compiling the layout's code. */
+async function switchingToNetwork(browser: Browser, url: string): Promise<number> {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  try {
+    await page.goto(url);
+    await drawn(page);
+    const client = await page.context().newCDPSession(page);
+    await client.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const before = await taskSeconds(client);
+    await page.getByRole('button', { name: 'Network' }).click();
+    await page.locator('.map[data-drawn*="network"]').waitFor({ timeout: 60_000 });
+    await page.evaluate(() => new Promise<void>((done) => requestAnimationFrame(() => setTimeout(done))));
+    return ((await taskSeconds(client)) - before) * 1000;
+  } finally {
+    await page.close();
+  }
+}
+
+/** @param url ends where a parameter can follow */
 async function mouseCosts(browser: Browser, url: string, papers: number) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   try {
     await withPapers(page, papers);
-    await page.goto(`${url}?papers=${papers}`);
+    await page.goto(`${url}papers=${papers}`);
     await drawn(page);
     const [pointed, dragged]: [number[], number[]] = [[], []];
     for (let run = 0; run <= runs; run++) {

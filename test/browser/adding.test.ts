@@ -1,4 +1,4 @@
-/** Adding papers with the keyboard: a pasted list and a file, a line that is settled, the picture that follows. */
+/** Adding papers with the keyboard: a pasted list and a file, a line that is reviewed, the picture that follows. */
 /// <reference lib="dom" />
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,7 +30,7 @@ const lines = [
   '<img src=x onerror=alert(1)> </script> \u202eno such paper',
 ];
 
-test('a list is pasted, settled and shown with the keyboard alone', async ({ page, expectFailures }) => {
+test('a list is pasted, reviewed and shown with the keyboard alone', async ({ page, expectFailures }) => {
   // The first request lacks the token.
   expectFailures.yes = true;
   await page.goto(server.url);
@@ -43,7 +43,7 @@ test('a list is pasted, settled and shown with the keyboard alone', async ({ pag
   await page.keyboard.type('open-sesame-please');
   await page.keyboard.press('Enter');
 
-  await expect(page.getByRole('heading', { name: '1 to settle' })).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByRole('heading', { name: '2 to review' })).toBeVisible({ timeout: 120_000 });
   await expect(page.getByText('Stemma runs offline')).toBeVisible();
   await expect(page.getByRole('heading', { name: /2 found.*all here already/ })).toBeVisible();
   await expect(page.getByText(lines[3]!.slice(0, 20))).toBeVisible();
@@ -55,7 +55,8 @@ test('a list is pasted, settled and shown with the keyboard alone', async ({ pag
     .first()
     .press('Enter');
   await expect(page.getByRole('heading', { name: '3 found' })).toBeVisible();
-  await expect(page.getByRole('heading', { name: 'to settle' })).toBeHidden();
+  await expect(page.getByRole('heading', { name: '1 to review' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '1 not found' })).toBeVisible();
   await ready(page);
   await expect(page).toHaveURL(/list=added-/);
   expect(await page.evaluate(() => document.activeElement?.closest('.adding') !== null)).toBe(true);
@@ -99,22 +100,27 @@ test('a file that is dropped on the picture, beside an open paper, is added', as
   await expect(page.getByRole('heading', { name: /1 found/ })).toBeVisible({ timeout: 120_000 });
 });
 
-test('the open lines of a reading list are settled from the list', async ({ page }) => {
+test('the open lines of a reading list are reviewed from the list', async ({ page }) => {
   await page.goto(`${server.url}/?list=distributed-systems`);
   await ready(page);
   await page.evaluate(() => localStorage.setItem('stemma-token', 'open-sesame-please'));
-  await page.getByRole('button', { name: /^Settle \d+ lines$/ }).press('Enter');
-  const open = page.getByRole('heading', { name: /to settle Which/ });
-  const before = Number.parseInt((await open.textContent())!, 10);
+  const review = page.getByRole('button', { name: /^Review \d+ lines$/ });
+  const before = Number(/\d+/.exec((await review.textContent())!)![0]);
+  await review.press('Enter');
+  const open = page.getByRole('heading', { name: /to review Which/ });
+  await expect(open).toContainText(`${before} to review`);
+  await expect(page.locator('.open-line')).toHaveCount(before);
+  const notFound = page.getByRole('heading', { name: /^\d+ not found/ });
+  const missing = Number.parseInt((await notFound.textContent())!, 10);
   await page.getByRole('button', { name: 'None of these' }).first().press('Enter');
-  await expect(open).toContainText(`${before - 1} to settle`);
+  await expect(notFound).toHaveText(`${missing + 1} not found`);
   await page.getByRole('button', { name: 'Search for another' }).first().press('Enter');
   await page.getByRole('searchbox').fill('Paxos Made Simple');
   await page
     .getByRole('button', { name: /^That is it: Paxos Made Simple/i })
     .last()
     .press('Enter');
-  await expect(open).toContainText(`${before - 2} to settle`);
+  await expect(open).toContainText(`${before - 1} to review`);
 });
 
 test('two reading lists stand beside each other: what both name, and what only one does', async ({ page }) => {
@@ -126,4 +132,14 @@ test('two reading lists stand beside each other: what both name, and what only o
   expect(
     await page.getByRole('list', { name: 'Only in Distributed systems' }).getByRole('listitem').count(),
   ).toBeGreaterThan(5);
+});
+
+test('a reading list is removed on its page, after asking', async ({ page }) => {
+  await page.goto(server.url);
+  await page.evaluate(() => localStorage.setItem('stemma-token', 'open-sesame-please'));
+  await page.getByRole('button', { name: 'Reading list: Locks' }).click();
+  await page.getByRole('button', { name: 'Remove this list' }).click();
+  await page.getByRole('button', { name: 'Remove', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Reading list: Café' })).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByRole('button', { name: 'Reading list: Locks' })).toBeHidden();
 });

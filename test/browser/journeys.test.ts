@@ -1,8 +1,10 @@
 /** What people come for, from the first click to the file in their hands. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import type { MapModel } from '../../web/map/map-model.ts';
 import {
   box,
+  clocks,
   column,
   dynamo,
   expect,
@@ -63,16 +65,56 @@ test('Enter right after typing waits for the suggestions and takes the first', a
   await expect(page.getByRole('heading', { name: 'What builds on Dynamo' })).toBeFocused();
 });
 
-test('a subject opens all its papers, and the picture shows which they are', async ({ page }) => {
+/** The ids of the papers on the map, and the names of its lanes. */
+function pictured(page: Page): Promise<{ ids: string[]; lanes: string[] }> {
+  return page.locator('.map').evaluate((element) => {
+    const { scene, laneNames } = (element as unknown as { stemmaMap: { model: MapModel } }).stemmaMap.model;
+    return {
+      ids: [...scene.nodes.map(({ id }) => id), ...scene.undated],
+      lanes: scene.lanes.map(({ cluster }) => laneNames.get(cluster)!.name),
+    };
+  });
+}
+
+test('a cluster opens into the whole picture, with all its papers and a lane for each part', async ({ page }) => {
   await open(page, '/');
-  const before = await placeOf(page, paxos);
-  await column(page)
-    .getByRole('button', { name: /^Consensus/ })
-    .click();
+  const cluster = column(page).getByRole('button', { name: /^Consensus/ });
+  const papers = Number(/\d+/.exec((await cluster.textContent())!)![0]);
+  await cluster.click();
   await expect(column(page).getByRole('heading', { name: /^Consensus/ })).toBeFocused();
   await expect(rows(page).first()).toContainText('Paxos');
-  expect(await placeOf(page, paxos)).toEqual(before);
+  await ready(page);
+  const { ids, lanes } = await pictured(page);
+  expect(ids).toHaveLength(papers);
+  expect(lanes).toEqual(expect.arrayContaining(['Blockchains', 'Quorums']));
   await picture(page, 'subject');
+});
+
+test('a question about systems shows the tree with them, and its legend explains squares and colors', async ({
+  page,
+}) => {
+  await open(page, '/?ask=How+did+Dynamo+influence+modern+databases');
+  await expect(column(page).getByRole('link', { name: 'Riak KV' })).toBeVisible();
+  expect((await pictured(page)).ids).toEqual(expect.arrayContaining([dynamo, 'system:riak']));
+  await expect(page.locator('.legend')).toContainText(/Storage engines.*System that people run/);
+});
+
+test('the picture beside a list shows its papers, also those that the field leaves out', async ({ page }) => {
+  await open(page, '/?ask=papers+similar+to+Raft&papers=5');
+  await expect(rows(page).first()).toBeVisible();
+  const listed = await rows(page).evaluateAll((all) => all.map((each) => each.getAttribute('data-paper')));
+  expect(listed.length).toBeGreaterThan(5);
+  expect((await pictured(page)).ids).toEqual(expect.arrayContaining(listed));
+});
+
+test('a tree keeps well-known papers that cite its root, and says how it relates to all descendants', async ({
+  page,
+  request,
+}) => {
+  await open(page, `/?stemma=${clocks}`);
+  expect((await pictured(page)).ids).toContain('doi:10.1145/214451.214456');
+  const { answer } = await (await request.get('/api/ask?q=what+builds+on+Lamport+clocks')).json();
+  await expect(column(page)).toContainText(`in passing: ${answer.truncated?.total ?? answer.papers.length} in all`);
 });
 
 /** Where the map has every paper, in pixels of the page. */

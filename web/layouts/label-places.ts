@@ -3,6 +3,7 @@
  * beside, below or above its paper, and a label that would meet a paper or another label is left out.
  */
 import { type Box, FreePlaces } from './free-places.ts';
+import type { PlacedNode } from './scene.ts';
 
 export interface LabelWish {
   readonly id: string;
@@ -14,7 +15,7 @@ export interface LabelWish {
   readonly width: number;
   readonly importance: number;
   /** Where the layout kept room for it: such labels come first. `auto`: it did not, but zooming in may have made some. */
-  readonly side: 'right' | 'left' | 'auto';
+  readonly side: PlacedNode['labelSide'];
 }
 
 export interface PlacedLabel {
@@ -25,6 +26,8 @@ export interface PlacedLabel {
 }
 
 const offset = 3;
+/** So many of the most important papers of a network may have their label over smaller marks. */
+const alwaysNamed = 40;
 
 export interface LabelOptions {
   /** Of a label, in pixels of the screen. */
@@ -38,9 +41,7 @@ export interface LabelOptions {
 /** Labels in the order of importance; ties by id. Cost: near linear in the number of papers. */
 export function placeLabels(wishes: readonly LabelWish[], { height, bounds, blocked }: LabelOptions): PlacedLabel[] {
   const marks = new FreePlaces();
-  for (const { x, y, radius } of wishes) {
-    marks.take({ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius });
-  }
+  for (const wish of wishes) marks.take(markBox(wish));
   const labels = new FreePlaces();
   for (const box of blocked) labels.take(box);
   const placed: PlacedLabel[] = [];
@@ -48,9 +49,12 @@ export function placeLabels(wishes: readonly LabelWish[], { height, bounds, bloc
   const ranked = [...wishes].sort(
     (a, b) => isKept(b) - isKept(a) || b.importance - a.importance || (a.id < b.id ? -1 : 1),
   );
-  for (const wish of ranked) {
-    const box = boxBeside(wish, height);
-    if (!isInside(box, bounds) || !marks.isFree(box) || !labels.isFree(box)) continue;
+  for (const [rank, wish] of ranked.entries()) {
+    const boxes = boxesBeside(wish, height).filter((box) => isInside(box, bounds) && labels.isFree(box));
+    const mayCover = wish.side === 'around' && rank < alwaysNamed;
+    const box = boxes.find((each) => marks.isFree(each)) ?? (mayCover ? boxes[0] : undefined);
+    if (box === undefined) continue;
+    if (mayCover) labels.take(markBox(wish));
     labels.take(box);
     placed.push({ id: wish.id, x: box.left, y: (box.top + box.bottom) / 2 });
   }
@@ -61,7 +65,17 @@ function isInside(box: Box, { left, right, top, bottom }: Box): boolean {
   return box.left >= left && box.right <= right && box.top >= top && box.bottom <= bottom;
 }
 
-function boxBeside({ x, y, radius, width, side }: LabelWish, height: number): Box {
-  const left = side === 'left' ? x - radius - offset - width : x + radius + offset;
-  return { left, right: left + width, top: y - height / 2, bottom: y + height / 2 };
+function markBox({ x, y, radius }: LabelWish): Box {
+  return { left: x - radius, right: x + radius, top: y - radius, bottom: y + radius };
+}
+
+/** The places that a label may take, the best first. */
+function boxesBeside({ x, y, radius, width, side }: LabelWish, height: number): Box[] {
+  const at = (left: number, middle: number): Box => {
+    return { left, right: left + width, top: middle - height / 2, bottom: middle + height / 2 };
+  };
+  const [right, left] = [at(x + radius + offset, y), at(x - radius - offset - width, y)];
+  if (side !== 'around') return [side === 'left' ? left : right];
+  const away = radius + 1 + height / 2;
+  return [right, left, at(x - width / 2, y + away), at(x - width / 2, y - away)];
 }

@@ -28,7 +28,18 @@ export function parentOf({ cited, parent }: PlacedLine): string {
 export function linePath(line: PlacedLine, places: ReadonlyMap<string, PlacedNode>): string | null {
   const ends = endsOf(line, places);
   if (ends === null) return null;
-  return line.kind === 'branch' ? roundedPath(branchPoints(...ends), cornerRadius) : linkPath(...ends);
+  if (line.kind === 'branch') return roundedPath(branchPoints(...ends), cornerRadius);
+  return line.kind === 'link' ? linkPath(...ends) : straightPath(...ends, line.kind === 'arrow');
+}
+
+/** From the rim of the cited paper to the citing one. */
+function straightPath(cited: PlacedNode, citing: Point, hasHead: boolean): string {
+  const angle = Math.atan2(citing.y - cited.y, citing.x - cited.x);
+  const at = (distance: number, turn = 0) =>
+    `${(cited.x + distance * Math.cos(angle + turn)).toFixed(1)} ${(cited.y + distance * Math.sin(angle + turn)).toFixed(1)}`;
+  const [tip, back] = [at(cited.radius + 1), cited.radius + 7];
+  const head = hasHead ? `M${at(back, -3 / back)}L${tip}L${at(back, 3 / back)}` : '';
+  return `M${tip}L${citing.x.toFixed(1)} ${citing.y.toFixed(1)}${head}`;
 }
 
 /** The corners of a branch. */

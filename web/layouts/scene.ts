@@ -4,16 +4,19 @@ export interface PlacedNode {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
-  /** Where the label has its room; `auto`: wherever there is some, and none at all where there is not. */
-  readonly labelSide: 'right' | 'left' | 'auto';
+  /** Where the label has its room; `auto`: to the right if there is some; `around`: on any side that has some. */
+  readonly labelSide: 'right' | 'left' | 'auto' | 'around';
 }
 
 export interface PlacedLine {
   /** The paper that cites, and the one it cites. */
   readonly citing: string;
   readonly cited: string;
-  /** `branch`: of the tree, down from the parent and along the level of the child; `link`: a curve between two papers. */
-  readonly kind: 'branch' | 'link';
+  /**
+   * `branch`: of the tree, down from the parent and along the level of the child; `link`: a curve between two papers;
+   * `edge`: a straight line; `arrow`: one that points at the cited paper.
+   */
+  readonly kind: 'branch' | 'link' | 'edge' | 'arrow';
   /** For a branch: the paper from which the other hangs. */
   readonly parent: string | null;
 }
@@ -41,6 +44,13 @@ export interface Scene {
   /** Everything lies between 0 and these. */
   readonly width: number;
   readonly height: number;
+}
+
+export type PictureKind = 'field' | 'network' | 'stemma' | 'outline';
+
+/** A tree has room for every label and is read like a page; other pictures are zoomed. */
+export function isTree(kind: PictureKind): boolean {
+  return kind === 'stemma' || kind === 'outline';
 }
 
 export interface StageSize {

@@ -1,11 +1,11 @@
 /** Where the arrow keys lead on the map: along the tree where there is one, along citations in the field. */
-import type { PlacedNode, Scene } from './scene.ts';
+import type { PictureKind, PlacedNode, Scene } from './scene.ts';
 
 export type Arrow = 'left' | 'right' | 'up' | 'down';
 
 export interface WalkMap {
   readonly scene: Pick<Scene, 'nodes' | 'lines'>;
-  readonly kind: 'field' | 'stemma' | 'outline';
+  readonly kind: PictureKind;
   readonly citations: readonly { readonly citing: string; readonly cited: string }[];
   readonly importance: (id: string) => number;
 }
@@ -13,7 +13,7 @@ export interface WalkMap {
 /**
  * The next paper, or null when there is none that way. In a tree left and right follow its branches, in the field the
  * citations: left to the most cited reference, right to the most cited paper that cites this one. Up and down lead to the
- * nearest paper above and below; in the field, of the same year.
+ * nearest paper above and below; in the field, of the same year. In a network all arrows lead to the nearest paper that way.
  *
  * @param alongCitations follow citations in a tree too
  */
@@ -22,6 +22,7 @@ export function walk(map: WalkMap, from: string, arrow: Arrow, alongCitations = 
   if (here === undefined) return null;
   const isSideways = arrow === 'left' || arrow === 'right';
   if (isSideways && (map.kind === 'field' || alongCitations)) return alongCitation(map, from, arrow);
+  if (map.kind === 'network') return toward(map, here, arrow);
   if (map.kind === 'outline' && isSideways) return inOutline(map, here, arrow);
   return isSideways ? alongBranch(map, here, arrow) : upOrDown(map, here, arrow);
 }
@@ -63,6 +64,15 @@ function upOrDown({ scene, kind }: WalkMap, here: PlacedNode, arrow: Arrow): str
   const ahead = scene.nodes.filter(({ y }) => (arrow === 'down' ? y > here.y : y < here.y));
   if (kind !== 'field') return nearest(ahead, (node) => Math.abs(node.y - here.y) * 10_000 + Math.abs(node.x - here.x));
   return nearest(ahead, (node) => Math.abs(node.y - here.y) + 12 * Math.abs(node.x - here.x));
+}
+
+function toward({ scene }: WalkMap, here: PlacedNode, arrow: Arrow): string | null {
+  const [along, across] = arrow === 'left' || arrow === 'right' ? (['x', 'y'] as const) : (['y', 'x'] as const);
+  const ahead = (node: PlacedNode) => (node[along] - here[along]) * (arrow === 'right' || arrow === 'down' ? 1 : -1);
+  return nearest(
+    scene.nodes.filter((node) => ahead(node) > 0),
+    (node) => ahead(node) + 2 * Math.abs(node[across] - here[across]),
+  );
 }
 
 function nearest(nodes: readonly PlacedNode[], cost: (node: PlacedNode) => number): string | null {

@@ -3,6 +3,7 @@
  * a zoom level (`layouts/label-places.ts`), so that labels stay where they are while the map is moved.
  */
 import { placeLabels } from '../layouts/label-places.ts';
+import { isTree } from '../layouts/scene.ts';
 import { labelOffset } from '../layouts/stemma-layout.ts';
 import type { MapColors } from './colors.ts';
 import type { MapMarks, MapModel } from './map-model.ts';
@@ -117,7 +118,7 @@ export class LabelsLayer {
       return this.#labelAt(context, model, anchor, viewport, { isBold, isDim }) ?? [];
     };
     const added: Label[] = [];
-    for (const label of model.kind === 'field' ? missing(model, marks, this.#placement, viewport).flatMap(place) : []) {
+    for (const label of isTree(model.kind) ? [] : missing(model, marks, this.#placement, viewport).flatMap(place)) {
       if (!added.some((each) => meets(each, label))) added.push(label);
     }
     const own = this.#placement.labels
@@ -164,7 +165,7 @@ export class LabelsLayer {
     if (this.#placement.key === key) return this.#placement;
     context.font = fontOf(size);
     const measure = (text: string) => context.measureText(text).width;
-    const labels = model.kind === 'field' ? fieldPlaces(model, zoom, measure) : treePlaces(model, zoom);
+    const labels = labelAnchors(model, measure, zoom);
     return { key, labels };
   }
 
@@ -188,7 +189,7 @@ export class LabelsLayer {
 }
 
 function fontSizeOf({ kind }: MapModel, { zoom }: Viewport): number {
-  return kind === 'field' ? fieldFontSize : treeFontSize * zoom;
+  return isTree(kind) ? treeFontSize * zoom : fieldFontSize;
 }
 
 /** Hides ordinary labels, so that none shows through one that stands out and none is cut. */
@@ -203,14 +204,13 @@ export function drawLabels(
   { kind }: MapModel,
   colors: MapColors,
 ): void {
-  const isTree = kind !== 'field';
-  const halo = isTree ? 3 : 1;
+  const halo = isTree(kind) ? 3 : 1;
   let usedFont = '';
   context.textBaseline = 'middle';
   context.direction = 'ltr';
   for (const { font, pieces, side, isDim, left, right, top, bottom } of labels) {
     if (font !== usedFont) context.font = usedFont = font;
-    context.globalAlpha = isTree ? 1 : 0.82;
+    context.globalAlpha = isTree(kind) ? 1 : 0.82;
     context.fillStyle = colors.canvas;
     // Only where the label ends: at its beginning stands the mark.
     context.fillRect(side === 'left' ? left - halo : left, top, right - left + halo, bottom - top);
@@ -263,10 +263,11 @@ function fieldPlaces(
     return { left: 0, right, top: top * zoom, bottom: top * zoom + laneNameHeight - 1 };
   });
   const wishes = scene.nodes.map(({ id, x, y, radius, labelSide }) => {
-    const { label, importance } = looks.get(id)!;
+    const { label, importance, isRoot } = looks.get(id)!;
     const wish = { id, x: x * zoom, y: y * zoom, radius: radius * zoom };
     // Names for which the layout kept room come first: zooming in adds names and takes none away.
-    return { ...wish, width: measure(label) + 2, side: labelSide, importance };
+    const width = measure(label) * (isRoot ? boldIsWider : 1) + 2;
+    return { ...wish, width, side: labelSide, importance: isRoot ? Number.MAX_VALUE : importance };
   });
   const placed = placeLabels(wishes, {
     blocked,
@@ -289,7 +290,7 @@ function treePlaces({ scene }: MapModel, zoom: number): LabelAnchor[] {
   });
 }
 
-/** Where the labels of a picture are at its own size, with nothing pointed at or selected. */
-export function labelAnchors(model: MapModel, measure: (text: string) => number): readonly LabelAnchor[] {
-  return model.kind === 'field' ? fieldPlaces(model, 1, measure) : treePlaces(model, 1);
+/** Where the labels of a picture are, with nothing pointed at or selected. */
+export function labelAnchors(model: MapModel, measure: (text: string) => number, zoom = 1): readonly LabelAnchor[] {
+  return isTree(model.kind) ? treePlaces(model, zoom) : fieldPlaces(model, zoom, measure);
 }

@@ -1,8 +1,11 @@
-/** One line under the map: what marks and lines mean now, how much is drawn, and the buttons that zoom. */
+/** Under the map: what colors, marks and lines mean now, how much is drawn, and the buttons that zoom. */
 
+import { slotColor } from '../layouts/cluster-slots.ts';
+import { isTree } from '../layouts/scene.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
 import { printNumber } from '../state/print-number.ts';
+import { colorEntries, legendEntries } from './legend-entries.ts';
 import type { MapModel } from './map-model.ts';
 import type { MapView } from './map-view.ts';
 import { UndatedTray } from './undated-tray.tsx';
@@ -18,20 +21,21 @@ interface Props {
 export function Legend({ answer, model, view, below }: Props) {
   return (
     <footer class="legend">
+      <Colors model={model} />
       <p class="legend-meaning">
-        <Meaning answer={answer} model={model} />
+        <Meaning model={model} />
       </p>
       <UndatedTray ids={model.scene.undated} looks={model.looks} />
       <Drawn answer={answer} drawn={model.scene.nodes.length} />
-      <Zoom view={view} below={answer.kind === 'field' ? 0 : below} />
+      <Zoom view={view} below={isTree(model.kind) ? below : 0} />
     </footer>
   );
 }
 
-function Meaning({ answer, model }: Pick<Props, 'answer' | 'model'>) {
+function Meaning({ model }: Pick<Props, 'model'>) {
   const { state, papersRead } = useExplorer();
   const open = state.value.paper === null ? undefined : model.looks.get(state.value.paper)?.label.replace(' ★', '');
-  if (open !== undefined && answer.kind === 'field') {
+  if (open !== undefined && !isTree(model.kind)) {
     return (
       <>
         <span>
@@ -44,34 +48,32 @@ function Meaning({ answer, model }: Pick<Props, 'answer' | 'model'>) {
       </>
     );
   }
-  const looks = [...model.looks.values()];
   return (
     <>
-      <span>
-        <i class="mark-sample is-small" />
-        <i class="mark-sample" /> Paper, larger the more it is cited
-      </span>
-      {looks.some(({ isSystem }) => isSystem) && (
-        <span>
-          <i class="mark-sample is-square" /> System that people run
+      {legendEntries(model).map(({ mark, words }) => (
+        <span key={words}>
+          {mark !== null && <i class={mark === 'line' ? 'link-sample' : `mark-sample is-${mark}`} />} {words}
         </span>
-      )}
-      <span>
-        {answer.kind !== 'field' && 'Point at a branch to read why it is there'}
-        {answer.kind === 'field' && model.scene.lines.length > 0 && (
-          <>
-            <i class="link-sample" /> Line: to the paper it builds on most
-          </>
-        )}
-      </span>
-      {answer.papers.some(({ listed }) => listed) && <span>★ On a reading list</span>}
+      ))}
       {model.scene.nodes.some(({ id }) => papersRead.value.has(id)) && <span>✓ You read it</span>}
-      {looks.some(({ isStub }) => isStub) && (
-        <span>
-          <i class="mark-sample is-hollow" /> Known only from citations
-        </span>
-      )}
+      {isTree(model.kind) && <span>Point at a branch to read why it is there</span>}
     </>
+  );
+}
+
+function Colors({ model }: Pick<Props, 'model'>) {
+  const entries = colorEntries(model);
+  if (entries.length === 0) return null;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it
+    <ul class="legend-colors" aria-label="Colors of the clusters" tabIndex={0}>
+      {entries.map(({ slot, name }) => (
+        <li key={slot}>
+          <i class="mark-sample" style={{ background: `var(${slotColor(slot ?? undefined)})` }} />
+          {name}
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -23,6 +23,8 @@ export function drawLines(
   viewport: Viewport,
   colors: MapColors,
 ): void {
+  // Cytoscape draws the edges of a network.
+  if (model.kind === 'network') return;
   let strands = strandsOf.get(model);
   if (strands === undefined) {
     strands = strandsIn(model, places);
@@ -53,6 +55,10 @@ export function withZoom(context: CanvasRenderingContext2D, { zoom, panX, panY }
 /** Many lines are a fog unless each is lighter. */
 export function fieldLineOpacity(lines: number): number {
   return Math.min(0.5, Math.max(0.25, 150 / Math.max(1, lines)));
+}
+
+export function edgeOpacity(edges: number): number {
+  return Math.min(0.55, Math.max(0.1, 6 / Math.sqrt(edges)));
 }
 
 function strandsIn({ scene, looks, highlighted }: MapModel, places: Places): Strand[] {

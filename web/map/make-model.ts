@@ -1,11 +1,13 @@
 /** From the answer to what the map draws: labels, colors and sizes are chosen here, places by the layouts. */
 
+import { paperWeight } from '../../graph/layout/stemma-rows.ts';
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { labelsOf } from '../../graph/model/paper-label.ts';
 import { shorten } from '../../graph/model/shorten.ts';
 import type { Paper } from '../api/client.ts';
 import { clusterSlots } from '../layouts/cluster-slots.ts';
 import { fieldLayout } from '../layouts/field-layout.ts';
+import { networkScene } from '../layouts/network-scene.ts';
 import { outlineLayout } from '../layouts/outline-layout.ts';
 import type { Scene, StageSize } from '../layouts/scene.ts';
 import { type StemmaInput, stemmaLayout } from '../layouts/stemma-layout.ts';
@@ -14,7 +16,7 @@ import type { Answer } from '../state/answer.ts';
 import { clusterName, type NamedCluster } from '../state/belonging.ts';
 import { axisHeight } from './ground-layers.ts';
 import { fieldFontSize, fontOf, treeFontSize } from './labels-layer.ts';
-import type { MapModel, NodeLook } from './map-model.ts';
+import type { LaneName, MapModel, NodeLook } from './map-model.ts';
 
 export interface ModelInput {
   readonly answer: Answer;
@@ -32,7 +34,6 @@ const leastOfSystem = 12;
 /** The number of citations at which a tree's marks stop growing. */
 const largestMark = 140;
 const longestLabel = 36;
-const listedWeight = 3;
 const outlineRow = 34;
 
 export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): MapModel {
@@ -41,7 +42,7 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
   const slotOf = ({ id }: Paper) => slots.get(clusterOf.get(id) ?? -1) ?? null;
   const root = answer.papers.find(({ side }) => side === 'root');
   const rootSlot = root === undefined ? null : slotOf(root.paper);
-  const kind = answer.kind === 'field' ? 'field' : size.width < outlineBelow ? 'outline' : 'stemma';
+  const kind = answer.kind === 'stemma' && size.width < outlineBelow ? 'outline' : answer.kind;
   const weightOf = markWeights(answer.papers.map(({ paper }) => paper));
   const looks = new Map(
     answer.papers.map((each): [string, NodeLook] => [
@@ -59,17 +60,22 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
       },
     ]),
   );
-  const scene =
-    kind === 'field' ? fieldScene(answer, looks, slots, clusterOf, size) : treeScene(kind, answer, looks, size);
+  const lanes = answer.lanes === undefined ? clusterLanes(clusters, clusterOf) : partLanes(answer.lanes, looks);
+  const sceneOf = (): Scene => {
+    if (kind === 'field') return fieldScene(answer, looks, lanes, size);
+    if (kind !== 'network') return treeScene(kind, answer, looks, size);
+    const nodes = [...looks].map(([id, { importance }]) => ({ id, citations: importance, ...answer.places!.get(id)! }));
+    return networkScene(nodes, answer.citations, size);
+  };
   return {
     key: `${answer.key} ${kind} ${size.width} ${size.height}`,
     kind,
-    scene,
+    scene: sceneOf(),
     room: size,
     looks,
     citations: answer.citations,
     highlighted: answer.highlighted,
-    laneNames: laneNames(clusters, slots),
+    laneNames: lanes.names,
   };
 }
 
@@ -89,18 +95,12 @@ function yearNote({ year }: Paper, label: string): string {
   return year === null || label.endsWith(String(year)) ? '' : String(year);
 }
 
-function fieldScene(
-  answer: Answer,
-  looks: ReadonlyMap<string, NodeLook>,
-  slots: ReadonlyMap<number, number>,
-  clusterOf: ReadonlyMap<string, number>,
-  room: StageSize,
-): Scene {
+function fieldScene(answer: Answer, looks: ReadonlyMap<string, NodeLook>, lanes: Lanes, room: StageSize): Scene {
   const measure = measureIn(fontOf(fieldFontSize));
   const laneOf = new Map(
     answer.papers.map(({ paper: { id } }) => {
-      const cluster = clusterOf.get(id) ?? -1;
-      return [id, slots.has(cluster) ? cluster : null] as const;
+      const lane = lanes.of.get(id) ?? -1;
+      return [id, lanes.names.has(lane) ? lane : null] as const;
     }),
   );
   const links = strongestLinks(answer.citations, (id) => laneOf.get(id));
@@ -138,15 +138,17 @@ function treeScene(
 ): Scene {
   const measure = measureIn(fontOf(treeFontSize, true));
   const rootYear = answer.papers.find(({ side }) => side === 'root')?.paper.year ?? null;
+  const strengths = new Map(answer.citations.map(({ citing, cited, strength }) => [`${citing} ${cited}`, strength]));
   const inputs = answer.papers.map(({ paper, side, parent, isSystem, listed }): StemmaInput => {
     const { label, suffix, importance } = looks.get(paper.id)!;
+    const strength = strengths.get(side === 'older' ? `${parent} ${paper.id}` : `${paper.id} ${parent}`);
     return {
       id: paper.id,
       // Some systems took an idea up years after they began.
       year: isSystem === true && isBefore(paper.year, rootYear) ? rootYear : paper.year,
       side: side === 'newer' || side === 'older' ? side : 'root',
       parent,
-      weight: branchWeight(paper) * (listed === true ? listedWeight : 1),
+      weight: paperWeight(paper, listed === true, strength || 1),
       citations: isSystem === true ? Math.max(importance, leastOfSystem) : importance,
       labelWidth: measure(suffix === '' ? label : `${label} ${suffix}`) + 2,
     };
@@ -163,26 +165,38 @@ function treeScene(
   });
 }
 
-/** Citations in the graph count most: worldwide, a laboratory manual outweighs every paper of the field. */
-function branchWeight({ counts: { citations, worldwide = citations } }: Paper): number {
-  return (1 + citations) * Math.log2(2 + worldwide);
-}
-
 function isBefore(year: number | null, other: number | null): boolean {
   return year !== null && other !== null && year < other;
 }
 
-function laneNames(clusters: readonly NamedCluster[], slots: ReadonlyMap<number, number>): MapModel['laneNames'] {
+interface Lanes {
+  readonly names: MapModel['laneNames'];
+  /** A paper whose lane has no name goes to the lane `null`. */
+  readonly of: ReadonlyMap<string, number>;
+}
+
+/** All parts have the color of their cluster. */
+function partLanes(parts: NonNullable<Answer['lanes']>, looks: MapModel['looks']): Lanes {
+  const slot = [...looks.values()][0]?.slot ?? null;
+  return {
+    names: new Map<number | null, LaneName>([
+      ...parts.map(({ name }, at) => [at, { name, slot }] as const),
+      [null, { name: 'Other papers', slot }],
+    ]),
+    of: new Map(parts.flatMap(({ members }, at) => members.map((id) => [id, at] as const))),
+  };
+}
+
+function clusterLanes(clusters: readonly NamedCluster[], of: Lanes['of']): Lanes {
+  const slots = clusterSlots(clusters);
   const names = clusters.slice(0, slots.size).map((cluster) => {
     return [cluster.number, { name: clusterName(cluster), slot: slots.get(cluster.number)! }] as const;
   });
   // Those without a color of their own share a lane.
   const others = clusters.slice(slots.size);
-  const othersName = others.length === 1 ? clusterName(others[0]!) : 'Other subjects';
-  return new Map<number | null, { name: string; slot: number | null }>([
-    ...names,
-    [null, { name: names.length === 0 ? 'All papers' : othersName, slot: null }],
-  ]);
+  const othersName = others.length === 1 ? clusterName(others[0]!) : 'Other clusters';
+  const rest = { name: names.length === 0 ? 'All papers' : othersName, slot: null };
+  return { names: new Map<number | null, LaneName>([...names, [null, rest]]), of };
 }
 
 let measuring: CanvasRenderingContext2D | null = null;

@@ -1,5 +1,7 @@
 /** What the keys do while the map has the focus. Single letters act only there. */
+import { isTree } from '../layouts/scene.ts';
 import { type Arrow, type WalkMap, walk } from '../layouts/walk.ts';
+import { withExpanded } from '../questions/network.ts';
 import type { Answer } from '../state/answer.ts';
 import type { Explorer } from '../state/explorer.ts';
 import type { MapView } from './map-view.ts';
@@ -50,7 +52,9 @@ function onOnePaper(key: string, { explorer, answer }: KeyTarget): boolean {
   const at = hovered.peek() ?? state.peek().paper;
   const paper = answer.papers.find((each) => each.paper.id === at)?.paper;
   if (paper === undefined) return false;
-  if (key === 'Enter') actions.openPaper(paper.id);
+  const expanded = key === 'e' ? withExpanded(state.peek().question, [paper.id]) : null;
+  if (expanded !== null) actions.ask(expanded);
+  else if (key === 'Enter') actions.openPaper(paper.id);
   else if (key === ' ') actions.toggleSelected(paper.id);
   else {
     const offer = explorer.offers(paper).find((each) => each.key === key);
@@ -76,9 +80,9 @@ function walkTo(arrow: Arrow, alongCitations: boolean, { explorer, view }: KeyTa
   return true;
 }
 
-/** The root of a tree; in the field the most cited paper. */
+/** The root of a tree; elsewhere the most cited paper. */
 function firstOf({ scene, importance, kind }: WalkMap): string | null {
-  if (kind !== 'field') return scene.nodes[0]?.id ?? null;
+  if (isTree(kind)) return scene.nodes[0]?.id ?? null;
   return scene.nodes.reduce<string | null>(
     (best, { id }) => (best === null || importance(id) > importance(best) ? id : best),
     null,

@@ -1,5 +1,5 @@
 /** What the map is told to draw: a scene, and what each paper of it looks like. */
-import type { Scene, StageSize } from '../layouts/scene.ts';
+import type { PictureKind, Scene, StageSize } from '../layouts/scene.ts';
 import type { AnswerCitation } from '../state/answer.ts';
 
 export interface NodeLook {
@@ -20,10 +20,15 @@ export interface NodeLook {
   readonly isListed: boolean;
 }
 
+export interface LaneName {
+  readonly name: string;
+  readonly slot: number | null;
+}
+
 export interface MapModel {
   /** Another key is another picture: the view is fitted anew. */
   readonly key: string;
-  readonly kind: 'field' | 'stemma' | 'outline';
+  readonly kind: PictureKind;
   readonly scene: Scene;
   /** The part of the stage on which nothing lies: the whole field is fitted to it. */
   readonly room: StageSize;
@@ -32,7 +37,7 @@ export interface MapModel {
   readonly citations: readonly AnswerCitation[];
   /** Ids of the papers that stand out; null: all alike. */
   readonly highlighted: ReadonlySet<string> | null;
-  readonly laneNames: ReadonlyMap<number | null, { readonly name: string; readonly slot: number | null }>;
+  readonly laneNames: ReadonlyMap<number | null, LaneName>;
 }
 
 /** Which papers stand out, and how. */

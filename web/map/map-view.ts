@@ -2,11 +2,12 @@
  * The only Cytoscape instance, with a canvas under it and one over it. It is told what to draw and what stands out, and
  * says what was pointed at; what that means is decided elsewhere.
  */
-import type { Core } from 'cytoscape';
-import type { PlacedNode } from '../layouts/scene.ts';
+import type { Core, NodeSingular } from 'cytoscape';
+import type { Point } from '../layouts/rounded-path.ts';
+import { isTree, type PlacedNode } from '../layouts/scene.ts';
 import { cleared, layer } from './canvas-layer.ts';
 import { type MapColors, readColors } from './colors.ts';
-import { createCore, setTexture } from './core.ts';
+import { createCore } from './core.ts';
 import { elementsOf } from './elements.ts';
 import { glide } from './glide.ts';
 import { type DrawnLaneName, drawEdges, drawGround } from './ground-layers.ts';
@@ -20,6 +21,7 @@ import { styleSheet } from './style-sheet.ts';
 export interface MapEvents {
   onPoint(id: string | null): void;
   onOpen(id: string, event: { readonly isSelecting: boolean; readonly isOnSuffix: boolean }): void;
+  onDoubleClick(id: string): void;
   onBackground(): void;
   /** On the name of a lane. @param cluster null: the lane of all other papers */
   onLane(cluster: number | null): void;
@@ -27,9 +29,6 @@ export interface MapEvents {
   /** After each picture: papers that lie below the stage. */
   onDrawn(below: number): void;
 }
-
-/** From more papers than this the map is moved as a picture: see `textureOnViewport`. */
-const texturedFrom = 400;
 
 export class MapView {
   readonly #cy: Core;
@@ -45,6 +44,8 @@ export class MapView {
   #marks: MapMarks = { cursor: null, focus: null, named: null, selected: new Set(), read: new Set() };
   #places: ReadonlyMap<string, PlacedNode> = new Map();
   #linked: Linked = { near: null, lines: [] };
+  /** Where the reader dragged papers of a network. */
+  readonly #dragged = new Map<string, Point>();
   #frame = 0;
   #endGlide: (() => void) | null = null;
   #isMoved = true;
@@ -79,17 +80,35 @@ export class MapView {
     const isAnother = model.key !== this.#model?.key;
     this.#endGlide?.();
     const before = this.#places;
-    this.#model = model;
-    this.#places = new Map(model.scene.nodes.map((node) => [node.id, node]));
-    this.#labels.forget();
+    if (isAnother) this.#dragged.clear();
+    const elements = elementsOf(this.#setModel(model));
     this.#cy.batch(() => {
       this.#cy.elements().remove();
-      this.#cy.add(elementsOf(model));
+      this.#cy.add(elements);
     });
-    setTexture(this.#cy, model.scene.nodes.length > texturedFrom);
+    this.#cy.autoungrabify(model.kind !== 'network');
     if (isAnother) this.fit();
     else this.#glideFrom(before);
+    this.mark(this.#marks);
+  }
+
+  /** Keeps and returns the model with dragged papers at their new places. */
+  #setModel(model: MapModel): MapModel {
+    const nodes = model.scene.nodes.map((node) => ({ ...node, ...this.#dragged.get(node.id) }));
+    this.#model = { ...model, scene: { ...model.scene, nodes } };
+    this.#places = new Map(nodes.map((node) => [node.id, node]));
+    this.#labels.forget();
     this.#isMoved = true;
+    return this.#model;
+  }
+
+  /** Holds the paper inside the picture, so that a saved image shows it. */
+  #onDrag(node: NodeSingular): void {
+    const { width, height } = this.#model!.scene;
+    const held = (at: number, extent: number) => Math.max(node.width(), Math.min(extent - node.width(), at));
+    node.position({ x: held(node.position('x'), width), y: held(node.position('y'), height) });
+    this.#dragged.set(node.id(), { ...node.position() });
+    this.#setModel(this.#model!);
     this.mark(this.#marks);
   }
 
@@ -116,7 +135,7 @@ export class MapView {
     if (this.#model === null) return;
     const { scene, kind, room } = this.#model;
     const { width, height } = this.#size();
-    const zoom = kind === 'field' ? Math.min(1, room.width / scene.width, room.height / scene.height) : 1;
+    const zoom = isTree(kind) ? 1 : Math.min(1, room.width / scene.width, room.height / scene.height);
     this.#cy.minZoom(Math.min(0.4, zoom * 0.8));
     const isMirrored = kind === 'stemma' && scene.nodes.some(({ labelSide }) => labelSide === 'left');
     // A tree that is larger than the stage begins with its root in view.
@@ -247,6 +266,11 @@ export class MapView {
         boxed.clear();
       });
     });
+    cy.on('drag', 'node', ({ target }) => this.#onDrag(target));
+    middle.addEventListener('dblclick', ({ offsetX, offsetY }) => {
+      const hit = this.#hit(offsetX, offsetY);
+      if (hit !== null) this.#events.onDoubleClick(hit.id);
+    });
     cy.on('tap', ({ renderedPosition: { x, y }, originalEvent }) => {
       const lane = this.#laneAt(x, y);
       if (lane !== undefined) {
@@ -287,7 +311,7 @@ export class MapView {
     if (this.#model === null) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    if (event.ctrlKey || this.#model.kind === 'field') {
+    if (event.ctrlKey || !isTree(this.#model.kind)) {
       const { left, top } = middle.getBoundingClientRect();
       const renderedPosition = { x: event.clientX - left, y: event.clientY - top };
       const pixels = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? event.deltaY * 20 : event.deltaY;

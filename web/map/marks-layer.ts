@@ -3,7 +3,7 @@
  * because Cytoscape styles every paper anew when one changes.
  */
 import { childOf, linePath } from '../layouts/line-path.ts';
-import type { PlacedLine, PlacedNode } from '../layouts/scene.ts';
+import { isTree, type PlacedLine, type PlacedNode } from '../layouts/scene.ts';
 import { colorOfSlot, type MapColors } from './colors.ts';
 import type { Viewport } from './labels-layer.ts';
 import { withZoom } from './lines-layer.ts';
@@ -23,13 +23,14 @@ const mostLines = 3;
 export function linkedWith(model: MapModel, places: ReadonlyMap<string, PlacedNode>, marks: MapMarks): Linked {
   const active = marks.cursor ?? marks.focus;
   if (active === null || !places.has(active)) return nothing;
-  if (model.kind !== 'field')
-    return { near: null, lines: model.scene.lines.filter((line) => childOf(line) === active) };
+  if (isTree(model.kind)) return { near: null, lines: model.scene.lines.filter((line) => childOf(line) === active) };
   const linked = model.citations.filter(
     ({ citing, cited }) => (citing === active || cited === active) && places.has(citing) && places.has(cited),
   );
   if (linked.length === 0) return nothing;
   const near = new Set([active, ...linked.flatMap(({ citing, cited }) => [citing, cited])]);
+  if (model.kind === 'network')
+    return { near, lines: linked.map((each) => ({ ...each, kind: 'arrow', parent: null })) };
   const named = active === marks.focus ? marks.named : null;
   const ranked = [...linked].sort((a, b) => b.strength - a.strength);
   const chosen = (['citing', 'cited'] as const).flatMap((end) => {

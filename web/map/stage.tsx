@@ -3,6 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { StageSize } from '../layouts/scene.ts';
 import { drawnOf, listOf } from '../questions/list.ts';
+import { withExpanded } from '../questions/network.ts';
 import { withOpened } from '../questions/stemma.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
@@ -17,7 +18,7 @@ import { PointedPaper } from './pointed-paper.tsx';
 import './stage.css';
 
 const keysHelp =
-  'Map of papers. Arrow keys walk along branches and citations, Enter opens a paper, Space selects it, B shows what builds on it, U what it builds on. The list beside says the same.';
+  'Map of papers. Arrow keys walk along branches and citations, Enter opens a paper, Space selects it, B shows what builds on it, U what it builds on, E expands it in a network. The list beside says the same.';
 
 /** Milliseconds for which the first picture waits for the subjects. It has one lane until they come. */
 const patience = 300;
@@ -32,6 +33,8 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
   const isPatient = useSignal(true);
   const asked = useRef(question);
   asked.current = question;
+  const parts = useRef(answer.lanes);
+  parts.current = answer.lanes;
   const model = useMemo((): MapModel | null => {
     if (size.value === null || (isPatient.value && !clustersSettled.value)) return null;
     return makeModel({ answer, clusters: clusters.value, clusterOf: clusterOf.value, size: size.value });
@@ -55,11 +58,17 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
         else if (more !== null) actions.ask(more);
         else actions.openPaper(id);
       },
+      onDoubleClick: (id) => {
+        const expanded = withExpanded(asked.current, [id]);
+        if (expanded !== null) actions.ask(expanded);
+      },
       onBackground: () => {
         if (state.peek().paper !== null) actions.closePaper();
       },
       onLane: (subject) => {
-        if (subject !== null) actions.ask(listOf({ subject }, drawnOf(asked.current)));
+        if (subject === null) return;
+        if (parts.current === undefined) actions.ask(listOf({ subject }, drawnOf(asked.current)));
+        else actions.select(parts.current[subject]!.members.filter((id) => map.placeOf(id) !== null));
       },
       onBox: (ids) => actions.select([...state.peek().selected, ...ids]),
       onDrawn: (papers) => {
@@ -67,7 +76,7 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
       },
     });
     view.value = map;
-    // The tests of the drawn page ask here what was drawn where.
+    // Saved images and the tests ask here what was drawn where.
     Object.assign(element, { stemmaMap: map });
     const observer = new ResizeObserver(() => {
       const { clientWidth: width, clientHeight: height } = element;
@@ -99,7 +108,7 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
     <>
       <div
         ref={host}
-        class="map"
+        class={answer.kind === 'field' ? 'map' : 'map has-colors'}
         role="application"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: an application is where its keys work
         tabIndex={0}

@@ -1,4 +1,4 @@
-/** How Cytoscape draws papers. Nothing here depends on the pointer: restyling thousands of papers takes too long for that. */
+/** How Cytoscape draws papers and edges. Nothing here depends on the pointer: restyling thousands of papers takes too long for that. */
 import type { StylesheetJson } from 'cytoscape';
 import { colorOfSlot, type MapColors } from './colors.ts';
 
@@ -29,6 +29,22 @@ export function styleSheet(colors: MapColors): StylesheetJson {
     })),
     { selector: 'node.system', style: { shape: 'round-rectangle' } },
     { selector: 'node.dim', style: { opacity: 0.22 } },
+    {
+      selector: 'edge',
+      style: {
+        width: 1,
+        'curve-style': 'haystack',
+        'line-color': colors.other,
+        'target-arrow-color': colors.other,
+        'line-opacity': 'data(opacity)',
+        events: 'no',
+      },
+    },
+    { selector: 'edge.arrow', style: { 'curve-style': 'straight', 'target-arrow-shape': 'vee', 'arrow-scale': 0.9 } },
+    ...colors.slots.map((color, slot) => ({
+      selector: `edge[slot = ${slot}]`,
+      style: { 'line-color': color, 'target-arrow-color': color },
+    })),
     {
       selector: 'core',
       style: {

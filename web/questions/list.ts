@@ -1,12 +1,11 @@
 /**
- * Papers as a list beside the field, where they stand out: a subject, a reading list, everything, or the answer to a question
- * in words that no picture of its own has.
+ * Papers as a list: a cluster, a reading list, everything, or the answer to a question in words that has no view of its own.
  */
 import type { SaidQuestion } from '../api/client.ts';
 import { numberIn } from '../state/address.ts';
 import type { AddressParts, Kind, Question } from '../state/question.ts';
-import { type FieldQuestion, fieldKind, fieldOf, fieldPicture } from './field.ts';
-import { type ListAnswer, type ListSource, loadList } from './load-list.ts';
+import { type FieldQuestion, fieldKind, fieldOf } from './field.ts';
+import type { ListAnswer, ListSource } from './load-list.ts';
 
 export interface ListQuestion {
   readonly ask: 'list';
@@ -44,13 +43,14 @@ export const listKind: Kind<ListQuestion, ListAnswer> = {
   },
   toAddress: ({ of, drawn }): AddressParts => [...partsOf(of), ...fieldKind.toAddress(fieldOf(drawn))],
   async load(api, { of, drawn }, abort) {
-    const [field, list] = await Promise.all([api.field(drawn, abort), loadList(api, of, abort)]);
-    const highlighted = new Set(list.groups.flatMap(({ papers }) => papers.map(({ paper }) => paper.id)));
-    const picture = fieldPicture(field, (papers) => listOf(of, papers));
-    return { ...picture, ...list, highlighted: of === 'everything' ? null : highlighted };
+    const [{ loadList }, { listPicture }] = await Promise.all([import('./load-list.ts'), import('./list-picture.ts')]);
+    const list = await loadList(api, of, abort);
+    const field = { drawn, withMore: (papers: number) => listOf(of, papers), isHighlighted: of !== 'everything' };
+    return { ...(await listPicture(api, list, field, abort)), ...list };
   },
   title: (_, { name }) => name,
-  papers: ({ groups }) => groups.flatMap(({ papers }) => papers.map(({ paper }) => paper)),
+  papers: ({ kind, papers, groups }) =>
+    (kind === 'stemma' ? papers : groups.flatMap((group) => group.papers)).map(({ paper }) => paper),
   // What was said is read again as the same question.
   fromAsked: ({ said }: SaidQuestion) => listOf({ words: said }),
 };

@@ -21,13 +21,16 @@ export interface PaperGroup {
   readonly papers: readonly { readonly paper: Paper; readonly says: string | null }[];
 }
 
-interface PaperGroups {
+export interface PaperGroups {
   readonly name: string;
   readonly groups: readonly PaperGroup[];
   /** Only where systems were asked for. */
   readonly systems: SystemsAnswer['items'];
   /** The system that was asked about. */
   readonly system: SystemsAnswer['system'];
+  /** Ids of the papers that a question in words was about. */
+  readonly about: readonly string[];
+  readonly cluster?: Cluster;
   /** Only of a reading list. */
   readonly readingList: ListWithEntries | null;
   /** What a study plan can be asked for; only of a subject. */
@@ -38,7 +41,7 @@ interface PaperGroups {
 
 export type ListAnswer = Answer & PaperGroups;
 
-const nothingElse = { systems: [], system: null, readingList: null, topic: null } as const;
+const nothingElse = { systems: [], system: null, about: [], readingList: null, topic: null } as const;
 
 export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Promise<PaperGroups> {
   if (of === 'everything') {
@@ -61,7 +64,7 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
     return { name: readingList.title, groups: [group(distinct)], ...nothingElse, readingList };
   }
   const cluster = (await api.clusters(abort)).find(({ number }) => number === of.subject);
-  if (cluster === undefined) return { name: 'This subject is gone', groups: [], ...nothingElse };
+  if (cluster === undefined) return { name: 'This cluster is gone', groups: [], ...nothingElse };
   const named = await api.papers(keyPapersFirst(cluster), abort);
   // Of a large subject, `members` has fewer papers with a record than `recorded` counts.
   const papers = named.filter(({ id, status }) => status === 'full' || cluster.keyPapers.some((key) => key.id === id));
@@ -69,6 +72,7 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
     name: clusterName(cluster),
     groups: [group(papers)],
     ...nothingElse,
+    cluster,
     topic: cluster.terms[0] ?? null,
     total: cluster.recorded,
   };
@@ -97,8 +101,12 @@ function group(papers: readonly Paper[], title: string | null = null): PaperGrou
 }
 
 /** Answers have several shapes; each names its papers in its own way. */
-function answerGroups({ said, answer }: Answered): PaperGroups {
-  const named = { name: said.replace(/\?$/, ''), ...nothingElse };
+function answerGroups({ question, said, answer }: Answered): PaperGroups {
+  const named = {
+    name: said.replace(/\?$/, ''),
+    ...nothingElse,
+    about: ('of' in question && question.of?.papers) || [],
+  };
   if ('prerequisites' in answer) {
     const papers = answer.prerequisites.map(({ paper, says }) => ({ paper, says: says === '' ? null : says }));
     return { ...named, groups: [{ title: null, papers }] };

@@ -1,12 +1,10 @@
 /** The family tree of some papers: what builds on them, what they build on, or both. */
 
 import { labelOf } from '../../graph/model/paper-label.ts';
-import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion } from '../api/client.ts';
+import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion, SystemsAnswer } from '../api/client.ts';
 import { idsIn, numberIn } from '../state/address.ts';
 import type { Answer } from '../state/answer.ts';
 import type { AddressParts, Kind, Question } from '../state/question.ts';
-import { stemmaAnswer } from './stemma-answer.ts';
-import { withSystems } from './with-systems.ts';
 
 /** Toward newer papers (what builds on the roots), toward older ones (what they build on), or both at once. */
 export type Way = 'down' | 'up' | 'both';
@@ -32,7 +30,7 @@ const ordinary = { way: 'down', depth: 2, from: null, to: null, limit: 90, opene
 export const mostPapers = 500;
 const mostSteps = 1000;
 /** Of a topic: its most typical papers. */
-const mostRoots = 8;
+export const mostRoots = 8;
 const namedInPreview = 3;
 
 export function stemmaOf(
@@ -76,19 +74,10 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
     ...(question.passing ? [['passing', 'shown'] as const] : []),
     ...opened.map((id) => ['open', id] as const),
   ],
-  async load(api: Api, question, abort) {
+  load(api, question, abort) {
     const [root] = question.roots;
     const hasSystems = root !== undefined && question.roots.length === 1 && question.way !== 'up';
-    const [answers, systems] = await Promise.all([
-      Promise.all(treesOf(question).map((tree) => api.stemma(tree, abort))),
-      hasSystems ? api.systems(root, abort) : [],
-    ]);
-    const answer = stemmaAnswer(answers, pictureKey(question));
-    const most = Math.min(answer.truncated?.total ?? 0, mostPapers);
-    const more = most > question.limit ? { question: { ...question, limit: most }, papers: most } : null;
-    const inYears = systems.filter(({ year }) => isWithin(year, question));
-    const rootId = answer.papers[0]?.paper.id ?? '';
-    return { ...answer, papers: withSystems(answer.papers, rootId, inYears), more };
+    return loadTree(api, question, hasSystems ? api.systems(root, abort) : [], abort);
   },
   title: ({ way }, answer) => titleOf(way, rootNames(answer)),
   papers: ({ papers }) => papers.map(({ paper }) => paper),
@@ -107,6 +96,30 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
     return { question: stemmaOf([paper.id]), says: `What builds on ${labelOf(paper)}` };
   },
 };
+
+type Systems = SystemsAnswer['items'];
+
+/** Fetches the tree and puts these systems into it. */
+export async function loadTree(
+  api: Api,
+  question: StemmaQuestion,
+  built: Systems | Promise<Systems>,
+  abort: AbortSignal,
+): Promise<Answer> {
+  const trees = Promise.all(treesOf(question).map((tree) => api.stemma(tree, abort)));
+  const [answers, systems, { stemmaAnswer }, { withSystems }] = await Promise.all([
+    trees,
+    built,
+    import('./stemma-answer.ts'),
+    import('./with-systems.ts'),
+  ]);
+  const answer = stemmaAnswer(answers, pictureKey(question));
+  const most = Math.min(answer.truncated?.total ?? 0, mostPapers);
+  const more = most > question.limit ? { question: { ...question, limit: most }, papers: most } : null;
+  const inYears = systems.filter(({ year }) => isWithin(year, question));
+  const rootId = answer.papers[0]?.paper.id ?? '';
+  return { ...answer, papers: withSystems(answer.papers, rootId, inYears), more };
+}
 
 /** Answers that are narrowed by an author or a list are no family trees. */
 function fromAsked({ question }: SaidQuestion): StemmaQuestion | null {

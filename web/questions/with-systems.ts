@@ -29,7 +29,8 @@ export function withSystems(papers: readonly AnswerPaper[], root: string, system
       described.add(system.paper);
       continue;
     }
-    const through = system.through === null ? root : (placeOf.get(system.through) ?? system.through);
+    const source = system.from.find(({ to }) => shown.get(to)?.side === 'root')?.to ?? root;
+    const through = system.through === null ? source : (placeOf.get(system.through) ?? system.through);
     const parent = olderThan(system.year, through, shown) ?? root;
     const paper = asPaper(system);
     placeOf.set(system.id, paper.id);

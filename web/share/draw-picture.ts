@@ -4,13 +4,14 @@
  */
 
 import { linePath, parentOf } from '../layouts/line-path.ts';
-import type { PlacedLine } from '../layouts/scene.ts';
+import { isTree, type PlacedLine } from '../layouts/scene.ts';
 import type { Measure } from '../layouts/wrap-text.ts';
 import { wrapText } from '../layouts/wrap-text.ts';
 import { colorOfSlot, type MapColors } from '../map/colors.ts';
 import { axisHeight, bandOpacity, markedYears } from '../map/ground-layers.ts';
 import { fieldFontSize, fontFamily, labelAnchors, treeFontSize } from '../map/labels-layer.ts';
-import { fieldLineOpacity } from '../map/lines-layer.ts';
+import { colorEntries, legendEntries } from '../map/legend-entries.ts';
+import { edgeOpacity, fieldLineOpacity } from '../map/lines-layer.ts';
 import type { MapModel } from '../map/map-model.ts';
 import { element, type Markup } from './markup.ts';
 
@@ -129,8 +130,8 @@ function drawGround({ scene, laneNames }: MapModel, colors: MapColors): Markup[]
 
 function drawLines({ scene, looks, kind }: MapModel, colors: MapColors): Markup[] {
   const places = new Map(scene.nodes.map((node) => [node.id, node]));
-  const look =
-    kind === 'field' ? { opacity: fieldLineOpacity(scene.lines.length) } : { 'stroke-width': 1.4, opacity: 0.65 };
+  const opacity = (kind === 'network' ? edgeOpacity : fieldLineOpacity)(scene.lines.length);
+  const look = isTree(kind) ? { 'stroke-width': 1.4, opacity: 0.65 } : { opacity };
   return scene.lines.flatMap((line) => {
     const d = linePath(line, places);
     if (d === null) return [];
@@ -162,7 +163,7 @@ function drawMarks(model: MapModel, colors: MapColors): Markup[] {
 }
 
 function drawLabels(model: MapModel, colors: MapColors, measure: Drawing['measure']): Markup[] {
-  const isField = model.kind === 'field';
+  const isField = !isTree(model.kind);
   const size = isField ? fieldFontSize : treeFontSize;
   const anchors = labelAnchors(model, (text) => measure(text, size, false));
   return anchors.map(({ id, x, y, side: at }) => {
@@ -226,24 +227,17 @@ function drawFoot(
   return lines;
 }
 
-function legendOf({ kind, looks }: MapModel, colors: MapColors): LegendPart[] {
-  const hasStubs = [...looks.values()].some(({ isStub }) => isStub);
+function legendOf(model: MapModel, colors: MapColors): LegendPart[] {
   const dot = (attributes: Parameters<typeof element>[1]) => element('circle', { cx: 14, cy: -4, r: 4, ...attributes });
-  const line = element('path', { d: 'M2 -4H22', stroke: colors.muted, 'stroke-width': 1.4 });
+  const marks = {
+    dot: dot({ fill: colors.muted }),
+    square: element('rect', { x: 10, y: -8, width: 8, height: 8, rx: 1, fill: colors.muted }),
+    hollow: dot({ fill: colors.canvas, stroke: colors.muted, 'stroke-width': 1.5 }),
+    line: element('path', { d: 'M2 -4H22', stroke: colors.muted, 'stroke-width': 1.4 }),
+  };
   return [
-    { mark: dot({ fill: colors.muted }), words: 'Paper, larger the more it is cited' },
-    ...(hasStubs
-      ? [
-          {
-            mark: dot({ fill: colors.canvas, stroke: colors.muted, 'stroke-width': 1.5 }),
-            words: 'Known only from citations',
-          },
-        ]
-      : []),
-    {
-      mark: line,
-      words: kind === 'field' ? 'To the paper it builds on most' : 'From the paper it most likely comes from',
-    },
+    ...colorEntries(model).map(({ slot, name }) => ({ mark: dot({ fill: colorOfSlot(colors, slot) }), words: name })),
+    ...legendEntries(model).map(({ mark, words }) => ({ mark: mark === null ? null : marks[mark], words })),
   ];
 }
 

@@ -25,7 +25,7 @@ export async function fileContents(api: Api, { title, source, answer, clusters }
     graph,
     bibtex: bibtexById(bibtex, ids),
     picture: {
-      kind: answer.kind,
+      kind: answer.kind === 'network' ? 'field' : answer.kind,
       papers: answer.papers.map(({ paper, side, parent, hidden, isSystem }) => ({
         at: places.get(paper.id)!,
         side,

@@ -4,6 +4,8 @@ import type { Api } from '../api/client.ts';
 import { sender } from '../api/request.ts';
 import { readColors } from '../map/colors.ts';
 import { makeModel } from '../map/make-model.ts';
+import type { MapModel } from '../map/map-model.ts';
+import type { MapView } from '../map/map-view.ts';
 import { saveFile } from '../panels/tray/hand-over.ts';
 import type { Answer } from '../state/answer.ts';
 import { clusterOfPapers } from '../state/belonging.ts';
@@ -40,7 +42,8 @@ export async function saveShared(format: SharedFormat, picture: SharedPicture, a
   const svg =
     copied === null
       ? drawPicture(
-          makeModel({ answer: picture.answer, clusters, clusterOf: clusterOfPapers(clusters), size }),
+          arrangedNetwork() ??
+            makeModel({ answer: picture.answer, clusters, clusterOf: clusterOfPapers(clusters), size }),
           words,
           drawing,
         )
@@ -50,6 +53,12 @@ export async function saveShared(format: SharedFormat, picture: SharedPicture, a
     format === 'svg' ? svg.text : await pixelsOf(svg.text),
     format === 'svg' ? 'image/svg+xml' : 'image/png',
   );
+}
+
+/** The network on the stage, with its papers where the reader dragged them; null for other pictures. */
+function arrangedNetwork(): MapModel | null {
+  const model = document.querySelector<HTMLElement & { stemmaMap?: MapView }>('.map')?.stemmaMap?.model;
+  return model?.kind === 'network' ? model : null;
 }
 
 async function pixelsOf(svg: string): Promise<Blob> {

@@ -5,7 +5,7 @@ import { Stage } from '../map/stage.tsx';
 import { copyText } from '../panels/tray/hand-over.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
-import { views } from '../views/views.ts';
+import { allViews } from '../views/all-views.ts';
 import type { SharedFormat } from './save-shared.ts';
 import './share.css';
 
@@ -25,7 +25,7 @@ export function ShareMenu() {
   const failure = useSignal<string | null>(null);
   const now = shown.value;
   if (now === null) return null;
-  const isMap = views.find(({ kind }) => kind.ask === now.question.ask)?.Picture === (Stage as unknown);
+  const isMap = allViews.find(({ kind }) => kind.ask === now.question.ask)?.Picture === (Stage as unknown);
   const give = async (work: () => Promise<void>, done: string) => {
     // A disabled button would lose the focus.
     if (isBusy.peek()) return;

@@ -1,29 +1,37 @@
 /**
- * The address of a view. What is asked stands in the query string; the selection, which may be long and is nobody's
- * business but the reader's, stands behind `#` and is never sent to the server.
+ * The URL of a view. The question is in the query string. Sets of papers follow `#`, which is never sent to the server,
+ * because they can be longer than a server accepts.
  */
-import type { Kind } from './question.ts';
+import type { Kind, Question } from './question.ts';
 import type { ViewState } from './view-state.ts';
 
 /** @param kinds the last one answers any address: it is home */
 export type Kinds = readonly Kind[];
 
+const inFragment = new Set(['node', 'expand', 'selected']);
+
 export function printAddress(kinds: Kinds, { question, paper, selected }: ViewState): string {
-  const parts = kindOf(kinds, question.ask).toAddress(question);
-  const query = new URLSearchParams(parts.map(([name, value]) => [name, String(value)]));
+  const [query, fragment] = [new URLSearchParams(), new URLSearchParams()];
+  for (const [name, value] of kindOf(kinds, question.ask).toAddress(question)) {
+    (inFragment.has(name) ? fragment : query).append(name, String(value));
+  }
   if (paper !== null) query.append('paper', paper);
-  const selection = new URLSearchParams(selected.map((id) => ['selected', id]));
-  return `/${prefixed('?', readable(query))}${prefixed('#', readable(selection))}`;
+  for (const id of selected) fragment.append('selected', id);
+  return `/${prefixed('?', readable(query))}${prefixed('#', readable(fragment))}`;
 }
 
 /** Whatever an address says: what does not fit is left out. */
 export function parseAddress(kinds: Kinds, address: string): ViewState {
   const [path = '', fragment = ''] = split(address, '#');
   const query = new URLSearchParams(split(path, '?')[1] ?? '');
+  for (const [name, value] of new URLSearchParams(fragment)) if (inFragment.has(name)) query.append(name, value);
+  return { question: questionIn(kinds, query), paper: query.get('paper') || null, selected: idsIn(query, 'selected') };
+}
+
+export function questionIn(kinds: Kinds, query: URLSearchParams): Question {
   const question = kinds.map((kind) => kind.fromAddress(query)).find((each) => each !== null);
   if (question === undefined) throw new Error('The last kind of question must accept any address.');
-  const selected = new URLSearchParams(fragment).getAll('selected').filter((id) => id !== '');
-  return { question, paper: query.get('paper') || null, selected: [...new Set(selected)] };
+  return question;
 }
 
 export function kindOf(kinds: Kinds, ask: string): Kind {

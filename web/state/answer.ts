@@ -1,4 +1,4 @@
-/** What the map draws, in one shape for the field and for family trees. The list beside it is made from the same value. */
+/** What the map draws, in one shape for the field, family trees and networks. The list beside it is made from the same value. */
 import type { Quote } from '../../graph/model/citation.ts';
 import type { Paper } from '../api/client.ts';
 import type { Question } from './question.ts';
@@ -30,12 +30,16 @@ export interface AnswerCitation {
 }
 
 export interface Answer {
-  readonly kind: 'field' | 'stemma';
+  readonly kind: 'field' | 'stemma' | 'network';
   /** Another key is another picture: the map is fitted to the stage anew. */
   readonly key: string;
   /** Roots first, then in the server's order. */
   readonly papers: readonly AnswerPaper[];
   readonly citations: readonly AnswerCitation[];
+  /** Only of one cluster: its parts, which take the place of the clusters as lanes. */
+  readonly lanes?: readonly { readonly name: string; readonly members: readonly string[] }[];
+  /** Only of a network: where the force layout put each paper. */
+  readonly places?: ReadonlyMap<string, { readonly x: number; readonly y: number }>;
   /** Ids of the papers that stand out; null: all alike. */
   readonly highlighted: ReadonlySet<string> | null;
   readonly truncated: null | { readonly shown: number; readonly total: number; readonly rule: string };

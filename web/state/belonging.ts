@@ -9,7 +9,7 @@ export function clusterOfPapers(clusters: readonly Cluster[]): ReadonlyMap<strin
 
 /** Name of a cluster: the words by which its titles differ. */
 export function clusterName({ terms, number }: NamedCluster): string {
-  if (terms.length === 0) return `Subject ${number + 1}`;
+  if (terms.length === 0) return `Cluster ${number + 1}`;
   const words = terms.slice(0, 2).join(', ');
   return words.charAt(0).toUpperCase() + words.slice(1);
 }

@@ -109,10 +109,10 @@ function Groups({
           {warning}
         </p>
       ))}
-      {open.length > 0 && (
+      {open.length + missing.length > 0 && (
         <section>
           <h4 class="is-open">
-            {open.length} to settle <span>Which paper is meant?</span>
+            {open.length + missing.length} to review <span>Which paper is meant?</span>
           </h4>
           {open.map(({ entry, candidates }) => (
             <OpenLine
@@ -125,6 +125,10 @@ function Groups({
                 adding.reject(entry.key);
               }}
             />
+          ))}
+          {missing.length > 0 && <h5>{missing.length} not found</h5>}
+          {missing.map((entry) => (
+            <OpenLine key={entry.key} entry={entry} candidates={[]} onSettle={settle} />
           ))}
         </section>
       )}
@@ -142,14 +146,6 @@ function Groups({
               </li>
             ))}
           </ul>
-        </section>
-      )}
-      {missing.length > 0 && (
-        <section>
-          <h4>{missing.length} not found</h4>
-          {missing.map((entry) => (
-            <OpenLine key={entry.key} entry={entry} candidates={[]} onSettle={settle} />
-          ))}
         </section>
       )}
       {others.length > 0 && (

@@ -92,7 +92,7 @@ export function AddingPanel() {
       ))}
       {adding.isBehind.value && (
         <p class="adding-behind">
-          The picture follows when everything is settled.{' '}
+          The picture follows when everything is reviewed.{' '}
           <button type="button" class="button" onClick={() => adding.show()}>
             Show it now
           </button>
@@ -113,7 +113,7 @@ function knownPapers(lists: readonly AddedList[]): string[] {
 function headingOf(lists: readonly AddedList[]): string {
   const lines = lists.reduce((sum, { given, job }) => sum + ownLines(given, job?.lines ?? []).length, 0);
   if (lists.length === 0) return 'Add papers';
-  if (lists.every(({ job, read }) => job === null && read !== null)) return 'Lines to settle';
+  if (lists.every(({ job, read }) => job === null && read !== null)) return 'Lines to review';
   const isDone = lists.every(
     ({ read, failure, job }) => read !== null || failure !== null || job?.status === 'cancelled',
   );

@@ -38,7 +38,7 @@ export function OpenLine({ entry, candidates, onSettle, onReject }: Props) {
     }
     isBusy.value = false;
   };
-  const means = (id: string, title: string) => void settle({ papers: [id] }, `Settled: ${title}.`);
+  const means = (id: string, title: string) => void settle({ papers: [id] }, `Matched: ${title}.`);
   return (
     <div class="open-line" data-key={entry.key} aria-busy={isBusy.value}>
       <p>

@@ -33,10 +33,10 @@ export function Help() {
         </form>
         <h2 id="help-title">How to read and steer the picture</h2>
         <p>
-          Years run from left to right. In the field each lane is a subject, and a line leads from each paper to the one
-          of its subject that it builds on most. In a family tree each paper is shown under the one that it most likely
+          Years run from left to right. In the field each lane is a cluster, and a line leads from each paper to the one
+          of its cluster that it builds on most. In a family tree each paper is shown under the one that it most likely
           comes from; point at it to read why. A larger mark is cited more, a hollow one is known only from citations, a
-          square is a system that people run.
+          square is a system that people run. In a network, papers that cite each other lie close together.
         </p>
         {keyGroups.map(({ where, keys }) => (
           <section key={where}>

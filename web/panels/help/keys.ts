@@ -18,13 +18,14 @@ export const keyGroups: readonly KeyGroup[] = [
     where: 'On the map',
     keys: [
       ['← → ↑ ↓', 'walk along branches; in the field along citations and years'],
-      ['Shift ← →', 'walk along citations in a family tree'],
+      ['Shift ← →', 'walk along citations in a family tree or a network'],
       ['Enter', 'open the paper'],
       ['Space', 'select it'],
       ['B', 'what builds on it'],
       ['U', 'what it builds on'],
       ['P', 'what to read before it'],
       ['C', 'compare it with another'],
+      ['E', 'in a network, add its neighbours'],
       ['A', 'select the whole answer'],
       ['+ − 0', 'zoom in, out, show all'],
       ['Escape', 'a step back'],
@@ -42,6 +43,7 @@ export const keyGroups: readonly KeyGroup[] = [
     keys: [
       ['Shift click', 'select a paper'],
       ['Shift drag', 'select those in a box'],
+      ['Drag, double-click', 'in a network, move a paper, add its neighbours'],
       ['Wheel', 'zoom in the field; move a family tree, with Ctrl zoom'],
     ],
   },

@@ -50,11 +50,11 @@ export function papersOf({ paper, papers }: Pick<Entry, 'paper' | 'papers'>) {
   return papers ?? (paper === undefined ? [] : [paper]);
 }
 
-/** "26 of 41 papers and books found, 15 to settle; 44 other entries kept". */
+/** "26 of 41 papers and books found, 15 to review; 44 other entries kept". */
 export function listSummaryLine(list: Omit<ListSummary, 'id' | 'title' | 'url'>): string {
   const found = `${list.matched} of ${list.scholarly} papers and books found`;
   const open = list.ambiguous + list.unresolved;
-  const need = open === 0 ? '' : `, ${open} to settle`;
+  const need = open === 0 ? '' : `, ${open} to review`;
   const others = list.notAPaper === 1 ? 'entry' : 'entries';
   return `${found}${need}${list.notAPaper === 0 ? '' : `; ${list.notAPaper} other ${others} kept`}`;
 }

@@ -35,7 +35,7 @@ export function ReadingList({ list }: { readonly list: ListWithEntries }) {
       )}{' '}
       {open > 0 && (
         <button type="button" class="button" onClick={() => actions.openSettling(list.id)}>
-          Settle {open} {open === 1 ? 'line' : 'lines'}
+          Review {open} {open === 1 ? 'line' : 'lines'}
         </button>
       )}
       <CompareWith id={list.id} />

@@ -1,5 +1,6 @@
 /** Where to read the open paper, what can be asked about it, its BibTeX, and the selection. */
 import type { PaperDetails } from '../../api/client.ts';
+import { networkOf, withExpanded } from '../../questions/network.ts';
 import { useExplorer } from '../../state/context.ts';
 import { count, identifierLinks, readingAddresses } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
@@ -9,6 +10,7 @@ import { ownPdfUrl, ReadThePaper } from './pdf-links.tsx';
 export function PaperActions({ details }: { readonly details: PaperDetails }) {
   const { state, papersRead, actions, offers } = useExplorer();
   const isSelected = state.value.selected.includes(details.id);
+  const expanded = withExpanded(state.value.question, [details.id]);
   if (isSystemId(details.id)) return <ReadIt details={details} label="Its site" />;
   return (
     <div class="paper-actions">
@@ -32,6 +34,13 @@ export function PaperActions({ details }: { readonly details: PaperDetails }) {
             {says.replace('…', 'it')}
           </button>
         ))}
+      <button
+        type="button"
+        class="link-button"
+        onClick={() => actions.ask(expanded ?? networkOf([details.id], [details.id]))}
+      >
+        {expanded === null ? 'Show its network' : 'Add its neighbours'}
+      </button>
       <ReadThePaper details={details} />
       <label class="paper-read">
         <input

@@ -4,24 +4,28 @@ import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
 import { isSystemId } from '../../state/system-id.ts';
 
-/** "90 of 97 papers", "77 papers"; roots are not counted, since they were asked. */
-export function answerSize({ papers, truncated, kind }: Answer): string {
-  const found =
-    kind === 'field'
-      ? papers.length
-      : papers.filter(({ side, paper }) => side !== 'root' && !isSystemId(paper.id)).length;
+/** The roots of a tree are not counted, since they were asked. */
+function papersFound({ papers, kind }: Answer): number {
+  return papers.filter(({ side, paper }) => kind !== 'stemma' || (side !== 'root' && !isSystemId(paper.id))).length;
+}
+
+/** "90 of 97 papers", "77 papers". */
+export function answerSize(answer: Answer): string {
+  const [found, { truncated }] = [papersFound(answer), answer];
   if (truncated === null || truncated.total <= found) return count(found, 'paper');
   return `${printNumber(found)} of ${count(truncated.total, 'paper')}`;
 }
 
-/** How many papers were left out because a citation in passing is no descent; null when there are none. */
-export function leftOutAsPassing({ inPassing }: Answer): string | null {
+/** How many papers were left out because a citation in passing is no descent, and the total that a list of descendants or ancestors counts; null when there are none. */
+export function leftOutAsPassing(answer: Answer): string | null {
+  const { inPassing, truncated } = answer;
   const { newer = 0, older = 0 } = inPassing ?? {};
   const parts = [
     ...(newer === 0 ? [] : [`${printNumber(newer)} more only cite these in passing`]),
     ...(older === 0 ? [] : [`${printNumber(older)} more are only cited in passing`]),
   ];
-  return parts.length === 0 ? null : `${parts.join(', ')}.`;
+  const all = (truncated?.total ?? papersFound(answer)) + newer + older;
+  return parts.length === 0 ? null : `${parts.join(', ')}: ${printNumber(all)} in all.`;
 }
 
 /** How much of the answer rests on known reference lists; null when all of it does. */

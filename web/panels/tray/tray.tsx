@@ -1,8 +1,12 @@
-/** The papers that the reader has picked: how many, their BibTeX as file and on the clipboard, their common stemma. */
+/** The papers that the reader has picked: how many, their BibTeX as file and on the clipboard, their common stemma, their network. */
 import { useSignal } from '@preact/signals';
+import { networkOf, withExpanded } from '../../questions/network.ts';
 import { stemmaOf } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
 import { copyText, saveFile } from './hand-over.ts';
+
+/** Expanding takes two requests for each paper. */
+const maxExpanded = 20;
 
 export function Tray() {
   const { api, state, actions } = useExplorer();
@@ -25,6 +29,7 @@ export function Tray() {
       isBusy.value = false;
     }
   };
+  const expanded = selected.length > maxExpanded ? null : withExpanded(state.value.question, selected);
   const papers = selected.length === 1 ? '1 paper' : `${selected.length} papers`;
   return (
     <section class="tray card" aria-label="Selection">
@@ -50,6 +55,14 @@ export function Tray() {
       <button type="button" class="button tray-more" onClick={() => actions.ask(stemmaOf(selected))}>
         What builds on {selected.length === 1 ? 'it' : 'them'}
       </button>
+      <button type="button" class="button" onClick={() => actions.ask(networkOf(selected))}>
+        As a network
+      </button>
+      {expanded !== null && (
+        <button type="button" class="button" onClick={() => actions.ask(expanded)}>
+          Add neighbours
+        </button>
+      )}
       <button type="button" class="button" onClick={() => actions.clearSelection()}>
         Clear
       </button>

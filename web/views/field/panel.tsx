@@ -22,7 +22,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
     <>
       <Heading>{lists.value.length === 1 ? lists.value[0]!.title : 'The whole field'}</Heading>
       <p class="muted">{whatIsDrawn(answer, total, clusters.value.length)}</p>
-      {!clustersSettled.value && <p class="muted">Looking for subjects …</p>}
+      {!clustersSettled.value && <p class="muted">Looking for clusters …</p>}
       <ul class="subjects">
         {clusters.value.map((cluster) => (
           <li key={cluster.number}>
@@ -68,5 +68,5 @@ function whatIsDrawn({ papers, citations }: Answer, total: number, subjects: num
     return `${count(total, 'paper')}. Which builds on which is not known yet: add the list again when you are online.`;
   }
   if (subjects < 2) return `${count(total, 'paper')} from left to right by year`;
-  return `${count(total, 'paper')} in ${subjects} subjects. Each has a lane; years run from left to right.`;
+  return `${count(total, 'paper')} in ${subjects} clusters. Each has a lane; years run from left to right.`;
 }

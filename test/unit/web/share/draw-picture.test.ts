@@ -36,7 +36,10 @@ const model: MapModel = {
   ]),
   citations: [],
   highlighted: null,
-  laneNames: new Map(),
+  laneNames: new Map([
+    [0, { name: 'Consensus', slot: 0 }],
+    [1, { name: 'Storage', slot: 1 }],
+  ]),
 };
 const colors = { slots: ['#00f'], canvas: '#fff', text: '#000', muted: '#555' } as unknown as MapColors;
 
@@ -50,5 +53,7 @@ it('a drawing holds every paper, its lines, a legend and the source, whatever ti
   expect(
     text.match(/<(?:circle|rect) data-paper=|<(?:circle|rect) [^>]*data-paper="(?:old|new|system)"/g),
   ).toHaveLength(3);
-  for (const words of ['1998', 'Known only from citations', 'Made with Stemma']) expect(text).toContain(`>${words}<`);
+  for (const words of ['1998', 'Known only from citations', 'System that people run', 'Consensus', 'Made with Stemma'])
+    expect(text).toContain(`>${words}<`);
+  expect(text).not.toContain('Storage');
 });

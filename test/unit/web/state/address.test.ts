@@ -2,11 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fieldKind, fieldOf } from '../../../../web/questions/field.ts';
 import { listKind, listOf } from '../../../../web/questions/list.ts';
+import { networkKind, networkOf } from '../../../../web/questions/network.ts';
 import { stemmaKind, stemmaOf } from '../../../../web/questions/stemma.ts';
 import { parseAddress, printAddress } from '../../../../web/state/address.ts';
 import type { ViewState } from '../../../../web/state/view-state.ts';
 
-const kinds = [stemmaKind, listKind, fieldKind];
+const others = [stemmaKind, listKind, fieldKind];
+const kinds = [networkKind(others, () => Promise.reject()), ...others];
 const id = fc.oneof(
   fc.constantFrom('doi:10.1145/279227.279229', 'arxiv:1706.03762', 'title:2e24cd395902157b'),
   fc.string({ minLength: 1, maxLength: 12, unit: 'binary' }),
@@ -38,8 +40,11 @@ const list = fc
     fc.integer({ min: 1, max: 3000 }),
   )
   .map(([of, drawn]) => listOf(of, drawn));
+const network = fc
+  .tuple(fc.oneof(field, stemma, list, fc.uniqueArray(id, { minLength: 1, maxLength: 4 })), ids)
+  .map(([of, expanded]) => networkOf(of, expanded));
 const anyState: fc.Arbitrary<ViewState> = fc.record({
-  question: fc.oneof(field, stemma, list),
+  question: fc.oneof(field, stemma, list, network),
   paper: fc.option(id),
   selected: ids,
 });
