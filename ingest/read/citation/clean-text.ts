@@ -19,9 +19,16 @@ const address =
   /(?:\b(?:url|available (?:at|from)|see|at|from)\b[:\s]*)?<?\bhttps?:\s?\/\/[^\s<>"]+>?(?:\s[\w.-]*\/[^\s<>"]*|\s[\w-]+\.(?:html?|pdf|php)\b)?/gi;
 const bareHost = /(?<=\S)\s\(?(?:[a-z0-9-]{2,30}\.){1,4}(?:com|org|net|edu|io|gov|dev|ch|de|uk)(?:\/\S*)?[).]*$/i;
 const accessed = /[[(]?\b(?:accessed|retrieved|last (?:accessed|visited)|online;? accessed)\b[^.\])]*[\])]?/gi;
-const linkLabel = /\s?\[(?:CrossRef|PubMed|Google Scholar|Internet|Online|PMC free article|cited [^\]]{4,25})\]/gi;
+const linkLabel =
+  /\s?\[(?:CrossRef|INSPIRE|PubMed|Google Scholar|Internet|Online|PMC free article|cited [^\]]{4,25})\]/gi;
 const writtenDoi = /\b(?:doi\s*[:.]?\s*)?10\.\d{4,9}\/(?:\(sici\)[^\s"]+|[^\s"<>]+)/gi;
 const writtenArxiv = /\b(?:arxiv\s*(?:preprint)?\s*:?\s*)?arxiv\s*:\s*([\w.-]+(?:\/\d{7})?)(?:\s*\[[\w.-]+\])?/gi;
+
+/** Physicists print these without "arXiv:". */
+const oldArxivId = /(?<=[ [])(?<!arXiv: ?)((?:[a-z]{2,5}-[a-z]{2,3}|physics|math|nlin|cs)\/\d{7})\b/gi;
+/** Named beside its people: "ATLAS Collaboration, G. Aad et al.", "G. Aad et al. [ATLAS Collaboration]". */
+const collaboration =
+  /^(?:\S+ ){1,3}[Cc]ollaborations?, (?=\p{Lu}\.|\p{Lu}[\p{L}-]+, \p{Lu}\.)|(?<=et al\.?) [([][^()[\]]{0,60}Collaborations?[)\]]/u;
 
 /** Whether the text is an arXiv number, a DOI or a PMID and nothing else. */
 export function isIdentifier(text: string): boolean {
@@ -49,8 +56,10 @@ function tidy(raw: string): string {
   )
     .trim()
     .replace(/^(?:\[[^\]]{1,12}\]|\(\d{1,3}\)|\d{1,3}[.)]|[\w-]{1,4}\]|(?:19|20)\d\d\.|\[n\.\s?d\.\]\.?)\s+/, '')
-    .replace(/(\p{Ll})[-\u00ad] (?!and\b|or\b|to\b)(?=\p{Ll}{2})/gu, '$1')
-    .replace(/\u00ad/g, '');
+    .replace(/(\p{Ll})[-\u00ad] (?!(?:and|or|to|und|oder)\b)(?=\p{Ll}{2})/gu, '$1')
+    .replace(/\u00ad/g, '')
+    .replace(collaboration, '')
+    .replace(oldArxivId, 'arXiv:$1');
 }
 
 /** Small capitals come off a page in pieces: "A NDERSEN , D. G." and "M C S HERRY, F." are names, and so is "TANG , C.". */

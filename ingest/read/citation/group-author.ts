@@ -10,11 +10,13 @@ export interface GroupAuthor {
 }
 
 const dated = new RegExp(
-  `^([^.“"]{2,130}?)(?:\\.\\s+\\(?(${yearPattern})[a-z]?\\)?\\s*\\.|\\.?\\s+\\((${yearPattern})[a-z]?\\)[.:]?|\\.?\\s+[[(]?n\\.\\s?d\\.[\\])]?\\s*\\.?)\\s+(?=\\S)`,
+  `^([^.“"]{2,130}?)(?:\\.\\s+\\(?(${yearPattern})[a-z]?\\)?\\s*\\.|\\.?\\s+\\((${yearPattern})[a-z]?\\)[.:,]?|\\.?\\s+[[(]?n\\.\\s?d\\.[\\])]?\\s*\\.?)\\s+(?=\\S)`,
 );
+/** "IPCC, 2014: Title" */
+const datedWithComma = new RegExp(`^([^.,“"]{2,130}), (${yearPattern})[a-z]?[:.] (?=\\S+ \\S)`);
 const firstPart = /^((?:U\.\s?S\.\s)?[^.,:“"?!]{2,130}(?:,\s(?:Inc|Ltd|LLC))?)(?<!\bvs)([.,:])\s+(?=\p{Lu})/u;
 const organizationWord =
-  /\b(?:inc|ltd|llc|corp(?:oration)?|team|universit(?:y|ät|é)|institut[eo]?s?|consortium|association|committee|commission|council|organi[sz]ation|ministry|agency|administration|bureau|collaborators|investigators|editors|task force|united nations|(?:department|office|cent(?:er|re)s?|society|college|academy) (?:of|for))\b|\b(?:foundation|project|blog|company|group|society|bank|labs|collaboration)(?: \(\w+\))?$/i;
+  /\b(?:inc|ltd|llc|corp(?:oration)?|team|universit(?:y|ät|é)|institut[eo]?s?|consortium|association|committee|commission|council|organi[sz]ation|minist(?:ry|\p{L}{1,2}ri[ou]m?|ère)|bundes\p{L}+|agency|administration|bureau|collaborators|investigators|editors|task force|united nations|(?:department|office|cent(?:er|re)s?|society|college|academy) (?:of|for))\b|\b(?:foundation|project|blog|company|group|society|bank|labs|collaboration)(?: \(\w+\))?$/iu;
 const notTitle = /^(?:In|Proc|Technical|Version|Available|[A-Z]\w+ \d{4})\b/;
 /** "Journal, 3(1), 1-9": one name, then a volume. */
 const journalAlone = /^[^.?!:]{2,80}?,?\s\d{1,4}\s?(?:\([\d–-]{1,5}\)|[,:]\s?\d)[^\p{L}]*$/u;
@@ -25,9 +27,14 @@ export function groupBeforeTitle(text: string): GroupAuthor | null {
   if (all !== undefined && (bracketed === undefined || isProperName(name!))) {
     // Without authors, APA style puts the title before the year.
     if (journalAlone.test(text.slice(all.length))) return null;
-    const isVenueNext = all.includes(`${name} (`) && !isOrganization(name!) && name!.includes(' ');
-    if (!isVenueNext) return { authors: [name!], year: Number(year ?? bracketed) || null, end: all.length };
+    const isVenueNext = all.includes(`${name} (`) && !isOrganization(name!) && /^\S+ [^(]/.test(name!);
+    const isSystem = /\),\s+$/.test(all) && !isOrganization(name!) && !/^[\p{Lu}/]+(?: \(|$)/u.test(name!);
+    if (!isVenueNext && !isSystem)
+      return { authors: [name!], year: Number(year ?? bracketed) || null, end: all.length };
   }
+  const [lead, group, since] = datedWithComma.exec(text) ?? [];
+  if (lead !== undefined && (/^\p{Lu}+$/u.test(group!) || isOrganization(group!)))
+    return { authors: [group!], year: Number(since), end: lead.length };
   const [part, first, mark] = firstPart.exec(text) ?? [];
   if (part === undefined) return null;
   const rest = text.slice(part.length);

@@ -49,6 +49,10 @@ const compact = compactForm(`\\p{Lu}(?!\\.(?:-|${restOfName}))`, 2);
 /** Behind other compact names no given name is expected. */
 const nextCompact = compactForm('\\p{Lu}', 3);
 const surnameAlone = letterPattern(`(${surname})(?=\\s*(?:[.,;:)(\\]]|$)|\\s+(?:and|AND|&|et|['’]?\\d))`);
+/** "Woo T.P., Chiueh T. C., and …", as astronomers print it. */
+const dotted = letterPattern(
+  `(${surname}(?:\\s${surname})?)\\s((?:\\p{Lu}\\.[\\s-]?){0,3}\\p{Lu}\\.)(?!${restOfName})`,
+);
 const hanName = /(\p{Script=Han}{2,4})(?=\s*(?:[.,;:、，；()（）]|$)|\s)/uy;
 
 export function invertedName(text: string, at: number): Name | null {
@@ -107,6 +111,16 @@ const compactName =
 export const firstCompactName = compactName(compact);
 export const nextCompactName = compactName(nextCompact);
 
+export function dottedName(text: string, at: number): Name | null {
+  const found = matchLetters(dotted, text, at);
+  return found === null ? null : named(found[2]!, found[1]!, '', at + found[0]!.length, 2.5);
+}
+
+/** One surname with its particles, and nothing else. */
+export function isSurname(text: string): boolean {
+  return matchLetters(surnameAlone, text, 0)?.[0] === text;
+}
+
 export function surnameOnly(text: string, at: number): Name | null {
   const found = matchLetters(surnameAlone, text, at);
   if (found === null) return null;
@@ -143,13 +157,13 @@ function isAcronym(word: string): boolean {
   return /^\p{Lu}{2,}$/u.test(word);
 }
 
-function isGiven(word: string): boolean {
+export function isGiven(word: string): boolean {
   const folded = foldLetters(word.split(/\s/)[0]!);
   return givenNames.has(folded) || (folded.includes('-') && givenNames.has(folded.split('-')[0]!));
 }
 
 /** Whether it stands in titles rather than in names. */
-function isWord(word: string): boolean {
+export function isWord(word: string): boolean {
   const folded = foldLetters(word);
   return isListed(word) || isListed(word.split('-')[0]!) || (wordEnding.test(folded) && !pinyinName.test(folded));
 }
@@ -164,15 +178,18 @@ function isListed(word: string): boolean {
   );
 }
 
-/** "M.S." with spaces, "LAMPORT" as "Lamport". */
 function named(given: string, family: string, suffixText: string, end: number, evidence: number): Name {
+  return { name: personName(given, family, suffixText), end, evidence };
+}
+
+/** "M.S." with spaces, "LAMPORT" as "Lamport". */
+export function personName(given: string, family: string, suffixText = ''): string {
   const spaced = given.replace(/\.(?=\p{L})/gu, '. ').replace(/\s*([-‐–])\s*/g, '$1');
-  const name = [spaced, family.replace(/\s*([-‐–])\s*/g, '-'), suffixText.replace(/^,?\s*/, '')]
+  return [spaced, family.replace(/\s*([-‐–])\s*/g, '-'), suffixText.replace(/^,?\s*/, '')]
     .map((part) => part.trim().replace(/\s+/g, ' '))
     .filter((part) => part !== '')
     .join(' ')
     .replace(/\p{Lu}{3,}/gu, (word) => (word === 'III' ? word : word[0] + word.slice(1).toLowerCase()));
-  return { name, end, evidence };
 }
 
 export interface Found {

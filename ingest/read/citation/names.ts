@@ -3,6 +3,7 @@
  * SHOSTAK, R.", "Fischer MJ, Lynch NA", "Lamport, Leslie, and Robert Shostak", "Leslie Lamport", "Chen and Manning".
  */
 import {
+  dottedName,
   type Found,
   firstCompactName,
   hanReader,
@@ -49,6 +50,7 @@ export function readNames(text: string, at = 0, mayBeSurnames = false): NameList
   const found =
     list(text, at, invertedName, [invertedName, initialsName], mix) ??
     list(text, at, initialsName, [initialsName, invertedName], mix) ??
+    dottedList(text, at) ??
     list(text, at, firstCompactName, [nextCompactName]);
   if (found !== null && found.evidence > 0) return withStragglers(text, found);
   const full = [
@@ -60,6 +62,13 @@ export function readNames(text: string, at = 0, mayBeSurnames = false): NameList
   ].filter((each) => each !== null);
   const likely = full.filter(({ evidence }) => evidence > 0);
   return [...(likely.length > 0 ? likely : full)].sort((a, b) => weight(b) - weight(a) || b.end - a.end)[0] ?? null;
+}
+
+/** A lone "Donald E." is the start of a full name, so a separator must follow the first name. */
+function dottedList(text: string, at: number): NameList | null {
+  const first = dottedName(text, at);
+  if (first === null || !/^(?:[,;]| and | & | et al)/.test(text.slice(first.end, first.end + 6))) return null;
+  return list(text, at, dottedName, [dottedName, invertedName, nextCompactName]);
 }
 
 /** Words and initials up to a year in brackets or "et al.". */

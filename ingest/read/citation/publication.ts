@@ -8,11 +8,13 @@ const anyYear = new RegExp(`(?<![\\d/.:–-])${yearPattern}(?![\\d/]|[-–]\\d)`
 const bracketedYear = new RegExp(`\\(([^()]{0,60}[\\s,])?(${yearPattern})[a-z]?\\)`, 'g');
 const pageRange = '[A-Za-z]?\\d+(?:\\s?[-–—]{1,2}\\s?[A-Za-z]?\\d+)?';
 const compact = new RegExp(
-  `(?<![\\d(–-])(?!${yearPattern})(\\d{1,4}|[IVXLC]{1,7})\\s?\\((\\d{1,4}(?:[-–/]\\d{1,4})?)\\)(?:\\s?[:,]\\s?(?:pp?\\.\\s?|pages\\s)?(${pageRange}))?`,
+  `(?<![\\d(–-])(?!${yearPattern})(\\d{1,4}|[IVXLC]{1,7})(?!\\s\\(${yearPattern}\\))\\s?\\((\\d{1,4}(?:[-–/]\\d{1,4})?)\\)(?:\\s?(?:[:,]|\\(${yearPattern}\\))\\s?(?:pp?\\.\\s?|pages\\s)?(${pageRange}))?`,
 );
 const volumeAndPages = new RegExp(
-  `(?<![\\d(])(\\d{1,4})(?:,\\s?no\\.\\s?\\d+)?\\s?(?:\\(${yearPattern}\\)\\s?)?[:,]\\s?(?:pp?\\.\\s?|pages\\s)?(${pageRange})(?![\\d(])`,
+  `(?<![\\d(])(\\d{1,4})(?:,\\s?no\\.\\s?\\d+)?\\s?(?:\\(${yearPattern}\\)\\s?[:,]?|[:,])\\s?(?:pp?\\.\\s?|pages\\s)?(${pageRange})(?![\\d(])`,
 );
+/** "Phys. Rev. 108 1175" */
+const volumeThenPages = new RegExp(`[A-Za-z.] (?!${yearPattern})(\\d{1,4}) (?!${yearPattern}\\.?$)(${pageRange})\\.?$`);
 const volume = /\b(?:vol(?:ume|\.)?|Bd\.)\s?(\d{1,4}[A-Z]?)\b/i;
 const issue = /\b(?:no|nos|number|issue|iss)\b\.?\s?(\d{1,4}(?:[-–/]\d{1,4})?)\b/i;
 const pages = new RegExp(`\\b(?:pp?|pages?|S)\\b\\.?\\s?(${pageRange})`, 'i');
@@ -32,10 +34,11 @@ export function printIn(rest: string): PrintDetails | undefined {
   const short = compact.exec(rest);
   // "2009, 131, 5678": the year is no volume.
   const pair = volumeAndPages.exec(rest.replace(new RegExp(`(?<=[\\s(])${yearPattern}(?=[,;])[,;]?\\s?`), ''));
+  const spaced = pair ?? volumeThenPages.exec(rest);
   const found = {
-    volume: volume.exec(rest)?.[1] ?? short?.[1] ?? pair?.[1],
+    volume: volume.exec(rest)?.[1] ?? short?.[1] ?? spaced?.[1],
     issue: issue.exec(rest)?.[1] ?? short?.[2],
-    pages: (pages.exec(rest)?.[1] ?? short?.[3] ?? pair?.[2] ?? pageAlone(rest))?.replace(/\s?[-–—]+\s?/, '-'),
+    pages: (pages.exec(rest)?.[1] ?? short?.[3] ?? spaced?.[2] ?? pageAlone(rest))?.replace(/\s?[-–—]+\s?/, '-'),
   };
   const known = Object.entries(found).filter(([, value]) => value !== undefined);
   return known.length === 0 ? undefined : Object.fromEntries(known);

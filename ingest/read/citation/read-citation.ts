@@ -4,6 +4,7 @@
  */
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { CitationReading } from '../entry/read-item.ts';
+import { withByline } from './byline.ts';
 import { cleanCitation } from './clean-text.ts';
 import { groupBeforeTitle, isOrganization, withGroup } from './group-author.ts';
 import { type NameList, readNames } from './names.ts';
@@ -21,15 +22,16 @@ export interface ReadCitation {
 }
 
 const yearBehindNames = new RegExp(
-  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:,[^()]{0,20})?\\)|(${yearPattern})[a-z]?(?:,\\s+\\p{L}{3,9}(?=[.:,]))?(?=[.:,]|\\s[-–—]\\s|\\s\\p{Lu})|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
+  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:[,/\\d][^()]{0,20}| ?\\[\\d{4}\\])?\\)(?: ?\\[\\d{4}\\])?|(${yearPattern})[a-z]?(?:,\\s+(?:Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec)\\p{Ll}{0,6}(?=[.:,]))?(?=[.:,]|\\s[-–—]\\s|\\s\\p{Lu})|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
   'u',
 );
 const quoted =
-  /[“"„«]\s*([^“”"„«»]{4,400}?)\s*[”"»]|[「『]([^」』]{2,300})[」』]|``\s*(.{4,400}?)\s*''|(?<=^|[\s,.:])[‘](.{8,400}?)[,.]?[’](?=[\s,.]|$)/u;
+  /[“"„«]\s*([^“”"„«»]{4,400}?)\s*[”"»]|„([^“„]{4,400})“|(?<=[\s,])[»”]\s*([^“”«»]{4,400})[«”]|[「『]([^」』]{2,300})[」』]|``\s*(.{4,400}?)\s*''|(?<=\d[).,:]{1,2} )['―](.{8,400}?)['‖](?=[,.])|(?<=^|[\s,.:])[‘](.{8,400}?)[,.]?[’](?=[\s,.]|$)/u;
 const bookTitle = /《([^》]{2,300})》/u;
 const surelyVenue = /^(?:Proc\b|Proceedings\b|J\.|Journal of|Trans\.|(?:ACM|IEEE) Trans|Phys\.|Appl\.|Nat\.|Chem\.)/;
 /** Places behind which authors, venue or year may follow a title. */
 const titleEnds = /[,.?!;]\s+|\s[-–—]\s|\s(?=[(（])|\s(?=by\s\p{Lu})/gu;
+const trailingPreprint = /[ ,]{0,2}\[?arXiv:\S+(?: \[[\w.-]+\]+)?\.?$/;
 const fewestTitleLetters = 3;
 const mostEnds = 60;
 
@@ -45,7 +47,7 @@ export function readCitation(raw: string): ReadCitation {
 const nothing: CitationReading = { title: '', authors: [], year: null, venue: null, certainty: 'guess' };
 
 function readingsOf(text: string): CitationReading[] {
-  const names = readNames(text);
+  const names = withByline(text, readNames(text));
   const marked = markedTitle(text, names);
   if (marked !== null) return [marked];
   const known = names !== null && names.evidence > 0 && isFollowedByTitle(text, names) ? names : null;
@@ -75,13 +77,20 @@ function markedTitle(text: string, names: NameList | null): CitationReading | nu
   const found = bookTitle.exec(text) ?? quoted.exec(text);
   if (found === null) return null;
   const before = text.slice(0, found.index);
-  const followsNames = names !== null && /^(?:,| ?\(\d{4}\)[.,]) $/.test(before.slice(names.end));
+  const followsNames = names !== null && /^(?:,|[.,]? ?\(?\d{4}[a-z]?\)?[.,:]?) $/.test(before.slice(names.end));
   if (!followsNames && !/\s|\p{Script=Han}/u.test(found[0].trim())) return null;
   const people = names !== null && names.evidence > 0 && names.end <= found.index ? names : null;
   const between = before.slice(people?.end ?? 0);
   const rest = text.slice(found.index + found[0].length);
   const isClosed = /[,.?!]\s*[”"»]$/u.test(found[0]) || /^[,.]/.test(rest);
   if (people !== null && /\p{Ll}{3} \p{Ll}{3,}:? $/u.test(between)) return null;
+  // Behind the year the title has begun: 'Sport as "play"', '"Ask me anything": A study of forums'.
+  if (
+    people !== null &&
+    /\d{4}/.test(between) &&
+    (/\d{4}\S* .*\p{L}{4}/u.test(between) || /^: \p{L}+ \p{L}/u.test(rest))
+  )
+    return null;
   // Quotes inside a title stand behind other words of it, or go on in small letters: 'How the "Rules" Have Changed'.
   if (letters(between) > (isClosed ? (people === null && !before.endsWith(', ') ? 25 : 60) : people === null ? 0 : 12))
     return null;
@@ -129,7 +138,9 @@ function publishedTitle(text: string, start: number, year: number | null): Citat
  */
 function withoutTitle(text: string, people: NameList): CitationReading | null {
   const { start, year } = afterNames(text, people);
-  const rest = text.slice(start);
+  const rest = text.slice(start).replace(trailingPreprint, '');
+  if (rest === '' && start < text.length)
+    return { title: '', ...authorsOf(people), year, venue: null, certainty: 'likely' };
   // Each character fits one alternative only: otherwise a line of "vol. 1(vol. 1(" would take for ever.
   const numbers = /(?:[\s,;:.()–—-]|\b(?:vol|no|pp?|pages?|art)\b|\b[A-Z]?\d+[A-Za-z]?\b)+$/i.exec(rest);
   const print = numbers === null ? undefined : printIn(rest);
@@ -163,7 +174,7 @@ function isOnePiece(text: string): boolean {
   const isShort = surelyVenue.test(text) ? (word: string) => /^\p{Lu}\p{L}{0,8}[:,]?$/u.test(word) : isAbbreviation;
   return pieces
     .slice(0, -1)
-    .every((piece) => piece.split(' ').every((word) => isShort(word) || /^\p{Ll}{1,3}$/u.test(word)));
+    .every((piece) => piece.split(/(?:\.,)? \(?/).every((word) => isShort(word) || /^\p{Ll}{1,3}$/u.test(word)));
 }
 
 function isTitleLike(text: string): boolean {
@@ -247,7 +258,7 @@ export function isFollowedByTitle(text: string, { end, evidence, hasMore, isSurn
     return true;
   // A system's name may begin with a small letter: "bLSM: …", "f4: …".
   if (!/^\s*(?:[.,:;(–—-]|\d{4})|^\s+(?:\p{Lu}|\p{Ll}{1,3}[\p{Lu}\d][\p{L}\d]*[:\s])/u.test(rest)) return false;
-  const words = rest.replace(/\b(?:19|20)\d\d\b/g, '').match(/\p{L}{2,}/gu) ?? [];
+  const words = rest.replace(/\b(?:19|20)\d\d\b/g, '').match(/\p{L}&?\p{L}+/gu) ?? [];
   return words.length >= (evidence < 1 && !hasMore ? 2 : 1);
 }
 

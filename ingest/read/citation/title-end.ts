@@ -1,5 +1,7 @@
 /** Where the title of a reference ends and its venue begins, when no quotes say so. */
 
+import { isOrganization } from './group-author.ts';
+import { imprint } from './imprint.ts';
 import { isVenue } from './publication.ts';
 
 export interface TitleAndVenue {
@@ -17,7 +19,7 @@ const sentenceEnd = /[.?!。](?=\s+[\p{Lu}\p{Lo}\p{N}“"'(<[]|\s*$)|\.(?=\p{Lu}
 const venueStart = new RegExp(
   [
     String.raw`(?:[.,;?!]\s+In:?\s+(?=(?:the\s+)?(?:\p{Lu}|\d))|\s+In:?\s+(?=(?:the\s+)?(?:Proc|\d|[A-Z]{3,}(?![A-Z]*[a-z]))))`,
-    String.raw`[.,;]\s+in(?::\s*|\s+(?=\p{Lu}\S*\s(?:\p{Ll}{2,3}\s)?\p{Lu}))`,
+    String.raw`(?:[.,;]|(?<=[?!”])(?=\sin:))\s+in(?::\s*|\s+(?=\p{Lu}\S*\s(?:\p{Ll}{2,3}\s)?\p{Lu}))`,
     // "… (Oxford University Press, Oxford, 2001)", "…; Springer: Berlin", "…, 2nd ed.", "…, Computer Science Press".
     String.raw`\s+\((?=[^()]{3,150},\s(?:1[6-9]|20)\d\d\)(?:[.,;]|$|\s(?:pp?|Chap)\.))`,
     String.raw`\s+(?=\((?:\p{Lu}\p{Ll}{2,8}\.?\s)?(?:19|20)\d\d\),)`,
@@ -26,6 +28,8 @@ const venueStart = new RegExp(
     String.raw`;\s+(?=\p{Lu}[^;:]{2,70}:\s\p{Lu}[^;:]{2,60}\d{4}|\p{Lu}[\p{L}-]+,\s\p{Lu}\.)`,
     String.raw`(?:[,;]\s+|\s\()(?=\d+(?:st|nd|rd|th)\s[Ee]d|edited\sby)`,
     String.raw`,\s+(?=(?:\p{Lu}[\p{L}-]*\s){1,4}(?:Press|Publish(?:ers|ing)|Verlag|Workshop|Symposium|Conference)\b)`,
+    String.raw`,\s(?=${imprint}|online:|[Pp]aper\s(?:presented|prepared)|Ph\.?[Dd]\.?\s|DPhil|(?:[A-Z]+\s)?(?:Working|Discussion)\sPaper|\d+\.\sAufl)`,
+    String.raw`\s(?=\((?:trans|eds?)\.\s|\[\d+\sparagraphs)`,
     // "…, Economic Policy 38, 827 (2024)", "…, Energy 247 (2021) 114770": a journal in full before its volume.
     String.raw`,\s+(?=\p{Lu}[\p{L}&’'-]*(?:\s(?:\p{Lu}[\p{L}&’'-]*|\p{Ll}{2,3}|&)){0,8},?\s(?:[Vv]ol\.\s?)?\d{1,3}(?:\s?\(\d|[,:]\s?(?:[Nn]o\.|pp\.|[A-Z]?\d)))`,
     // "… . eLife 4", "… . bioRxiv".
@@ -36,6 +40,8 @@ const venueStart = new RegExp(
     String.raw`[.,;]\s+(?=(?:USENIX\s)?\p{Lu}[\p{L}&]*\p{Lu}[\p{L}&]*(?:\s\p{Lu}\p{L}+)?,?\s?(?:['’]\s?\d\d\b|(?:19|20)\d\d\b))`,
     // "…, Phys. Rev. Lett. 11": abbreviations before a volume.
     String.raw`,\s+(?=(?:\p{Lu}\p{L}*\.?\s){0,5}\p{Lu}\p{L}{0,8}\.\s(?:[A-Z]\s)?(?:vol\.\s)?\d)`,
+    // "… superconductivity Phys. Rev. 108 1175", "… // Вестник МГУ": the styles of IOP and GOST.
+    String.raw`(?<=\p{Ll}{2})\s(?=(?:\p{Lu}\p{Ll}{0,8}\.:?\s){1,5}(?:\p{Lu}\p{Ll}*\s){0,2}\d+\s\d+(?:[-–]\d+)?$)|\s//\s`,
     // "… storage. management, 15(32)": a journal in small letters before its volume.
     String.raw`\.\s+(?=\p{Ll}{4,20},?\s\d{1,3}\s?[(,]\s?\d)`,
     String.raw`(?<!\b(?:by|of|in|since|to|for))\s+(?=\(?(?:19|20)\d\d\)?\s*[.,]?$)`,
@@ -48,23 +54,46 @@ const fewestLetters = 3;
 /** @param text what stands behind the authors */
 export function titleAndVenue(text: string): TitleAndVenue {
   // "Title. Subtitle, in: Journal": this style marks the end, so a full stop before it is part of the title.
-  const marked = /^[^\d]{3,250}?(?=, in: )/.exec(text)?.[0];
+  const marked = /^(?:\D|(?<![.,] )\d){3,250}?(?=, in: )/.exec(text)?.[0];
   if (marked !== undefined)
     return { title: bareTitle(marked), venue: venueIn(text.slice(marked.length)), end: marked.length };
   const first = firstSentenceEnd(text);
   // "Gender disparities in science? Dropout, productivity and success. Scientometrics": a title of two sentences.
-  const subtitle = firstSentenceEnd(text, first.at + 6);
-  const isSubtitle =
-    subtitle.at < text.length &&
-    continuesTitle(text.slice(first.at + 2, subtitle.at), text.slice(subtitle.at + 1), text[first.at] !== '.');
-  const sentence = isSubtitle ? subtitle : first;
   const venue = firstVenueStart(text);
+  const second = firstSentenceEnd(text, first.at + 6);
+  const subtitle = venue !== null && venue.at > first.at + 6 && venue.at < second.at ? venue : second;
+  const isSubtitle =
+    isBookSubtitle(text.slice(0, first.at), text.slice(first.at + 2, subtitle.at), text.slice(subtitle.at + 1)) ||
+    (second.at < text.length &&
+      continuesTitle(text.slice(first.at + 2, second.at), text.slice(second.at + 1), text[first.at] !== '.'));
+  const sentence = isSubtitle ? second : first;
   const byVenue = venue !== null && venue.at < sentence.at;
   const end = byVenue ? venue.at : sentence.at;
   const keepsMark = !byVenue && /[?!]/.test(text[end] ?? '');
   const title = bareTitle(text.slice(0, keepsMark ? end + 1 : end));
   const next = byVenue ? venue.end : Math.min(text.length, end + 1);
   return { title, venue: venueIn(text.slice(next)), end: next };
+}
+
+const bookOrChapter = new RegExp(String.raw`^\s(?:In:|In\s[^:]{3,120}\((?:[Ee]ds?|Hr?sg|Hg)\b|${imprint})`, 'u');
+const noSubtitle =
+  /^(?:In|Paper|Presented|Tech|Trans|Ed|Hrsg|Bd|Vol)\b|\d(?<!\b\d{4}[-–]\d{1,4}|\bin \d{1,4})(?!\d{0,3}[-–]\d)|\b(?:edition|thesis|dissertation|translated|edit(?:ed|ors?)|series|texts|monographs|report|publi\w+|verlag|universi\w+|institut\w*|foundation|department)\b/i;
+
+/** "Gender trouble. Feminism and the subversion of identity. London: Routledge": the imprint or the book follows it. */
+function isBookSubtitle(title: string, sentence: string, rest: string): boolean {
+  // Capitals that the title does not use mark the name of a series.
+  if (/^[^\p{Lu}]{20,}$/u.test(title.slice(1)) && !/\s\p{Ll}{4}/u.test(sentence)) return false;
+  const isPhrase =
+    /^(?:An?|The|Eine?|Die|Der|Das|Zu[mr]|Une?|L[ae]s?)\s|\s(?!and\b|of\b|for\b)\p{Ll}|(?:\s\S+){4}|^\p{Lu}\p{Ll}+ing\s/u.test(
+      sentence,
+    );
+  return (
+    isPhrase &&
+    bookOrChapter.test(rest) &&
+    !noSubtitle.test(sentence) &&
+    !isVenue(sentence) &&
+    !isOrganization(sentence)
+  );
 }
 
 /** Whether a second sentence is part of the title: it reads like one, and the venue still follows. */
@@ -88,7 +117,7 @@ export function bareTitle(title: string): string {
       .replace(/^(?:\p{Extended_Pictographic}|\uFE0F|\s)+|(?:\p{Extended_Pictographic}|\uFE0F|\s)+$/gu, '')
       // The mark of the sort of work in Chinese citations.
       .replace(/\s*\[[A-Z](?:\/[A-Z]{2})?\]$/, '')
-      .replace(/^[\s.,:;“"'`–—-]+|[\s,;:”"`]+$/g, '')
+      .replace(/^(?:[\s.,:;'`–—-]|[“"](?![^”"]+[”"].))+|[\s,;:”"`]+$/g, '')
       .replace(/(?<!\.\p{L}|\betc|\bal)\.$/u, '')
   );
 }

@@ -2,6 +2,7 @@
 import { fold } from '../../../graph/model/folding.ts';
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { givenNames, titleWords } from '../citation/known-words.ts';
+import { isSurname } from '../citation/name-forms.ts';
 import type { LineJoiner } from './join-lines.ts';
 import { isBelow, type Line, type Page, plain } from './lines.ts';
 
@@ -26,6 +27,8 @@ export function readAuthors(page: readonly Line[], title: Line): string[] {
       ({ baseline, turns, right }) => turns === title.turns && baseline > title.baseline && right > title.left - 150,
     )
     .sort((a, b) => Math.round((a.baseline - b.baseline) / 4) || a.left - b.left);
+  const inverted = invertedNames(below[0]?.text ?? '');
+  if (inverted.length > 0) return inverted;
   const byline: Line[] = [];
   for (const line of below.slice(0, 40)) {
     const [first] = byline;
@@ -54,10 +57,18 @@ export function readAuthors(page: readonly Line[], title: Line): string[] {
   return [...new Set(namesIn(text.join('')))];
 }
 
+/** "Berg, Anna; Holm, E.", as on the cover sheets of repositories. */
+function invertedNames(text: string): string[] {
+  const people = text.split('; ').map((person) => person.split(', '));
+  const names = people.map(([family, given]) => `${given} ${family}`);
+  const areNames = people.every((parts, at) => parts.length === 2 && isSurname(parts[0]!) && isName(names[at]!));
+  return areNames && (names.length > 1 || hasGivenName(names[0]!)) ? names : [];
+}
+
 export function namesIn(text: string): string[] {
   return text
     .replace(/^by\s|\([^)]*\)|\b(?:MD|PhD|MSc|MPH|Dr|Prof)\b\.?/g, '')
-    .split(/⟦[^⟧]*⟧|[,;\t·•|&*∗†‡§¶✉☯#]|(?:^|\s)(?:and|AND|und|et|y|[–—])(?:\s|$)/)
+    .split(/⟦[^⟧]*⟧|[,;\t·•|&*∗†‡§¶✉☯#¹²³⁴-⁹]|(?:^|\s)(?:and|AND|und|et|y|[–—])(?:\s|$)/)
     .map((part) => part.trim().replace(/(?<=\p{L})\d$/u, ''))
     .filter((part) => !affiliation.test(part))
     .flatMap(splitNames)

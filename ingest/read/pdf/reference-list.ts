@@ -71,7 +71,11 @@ const startsLikeName =
   /^(?!In |Proc|Figure|Table)(?:\p{Ll}{1,3}[ '’]){0,2}(?:\p{Lu}[\p{L}'’-]*(?:[.,]?\s+(?:\p{Ll}{2,3} )?[\p{Lu}(\d]|[.,]-?\p{Lu})|\p{Lo}|[—–_-]{2})/u;
 
 function isDated(text: string): boolean {
-  return text.length >= 20 && text.length <= 1500 && /(?<!\d)(?:1[6-9]|20)\d\d(?!\d)|https?:|in press/i.test(text);
+  return (
+    text.length >= 20 &&
+    text.length <= 1500 &&
+    /(?<!\d)(?:1[6-9]|20)\d\d(?!\d)|https?:|in press|arxiv:|-\w\w\/\d{7}/i.test(text)
+  );
 }
 
 /** Captions and table rows that interrupt the list. */

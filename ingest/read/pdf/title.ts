@@ -23,10 +23,10 @@ export function titleBlocks(pages: readonly Page[], statedTitle: string, joiner:
     .flatMap((page, at) => {
       const blocks = blocksOf(page).map((lines) => ({ lines, text: titleText(lines, joiner) }));
       const scored = blocks
-        .filter(({ text }) => letters(text).length >= 4 && text.length < 350 && !banner.test(fold(text)))
+        .filter(({ text }) => letters(text).length >= 4 && text.length < 350 && !isBanner(text))
         // Behind a cover sheet, a title is larger than the text around it.
         .filter(({ lines }) => at === 0 || sizeOf(lines[0]!) > 1.1 * bodySize)
-        .map((block) => ({ block, score: prominence(block, page, stated) }));
+        .map((block) => ({ block, score: prominence(block, page, stated) * (hasByline(block, page) ? 1.2 : 1) }));
       return scored
         .sort((a, b) => b.score - a.score)
         .slice(0, at === 0 ? 3 : 1)
@@ -34,9 +34,22 @@ export function titleBlocks(pages: readonly Page[], statedTitle: string, joiner:
     });
 }
 
+/** Also one in spaced letters, and a running head that is cut short. */
+function isBanner(text: string): boolean {
+  return banner.test(fold(text)) || banner.test(letters(text)) || text.endsWith('…');
+}
+
+/** Whether names come next below the block. */
+function hasByline({ lines }: TitleBlock, page: Page): boolean {
+  const last = lines.at(-1)!;
+  const below = page.lines.filter((line) => isBelow(line, last) && line.baseline - last.baseline < 5 * last.size);
+  const [next] = below.sort((a, b) => a.baseline - b.baseline);
+  return next !== undefined && namesIn(next.text).some(hasGivenName);
+}
+
 function prominence({ text, lines }: TitleBlock, page: Page, stated: string): number {
   const own = letters(text);
-  const words = /\p{Lo}/u.test(text) ? text.length / 2 : text.split(' ').length;
+  const words = /\p{Lo}/u.test(text) ? text.length / 2 : text.replace(/(?<=\b\w) (?=\w\b)/g, '').split(' ').length;
   // The metadata counts only where the page prints the same.
   const isStated = own.length > 20 && stated.startsWith(own);
   // The name of a journal is repeated with its volume or year, or above the link to its home page.
@@ -48,10 +61,11 @@ function prominence({ text, lines }: TitleBlock, page: Page, stated: string): nu
         /^(?:vol\D{0,3})?\d/.test(letters(line.text).slice(own.length))) ||
         (/^journal ?homepage/i.test(line.text) && line.baseline > lines[0]!.baseline)),
   );
-  const isLogo = words === 1 && lines[0]!.baseline < 0.16 * page.height;
+  const isLogo = words === 1 && (lines[0]!.baseline < 0.16 * page.height || text.includes(' '));
   const isByline = lines.length < 4 && namesIn(lines[0]!.text).filter(hasGivenName).length >= Math.max(1, words / 4);
+  const isFormula = (text.match(/\p{L}/gu)?.length ?? 0) < 0.5 * text.length;
   const isProse = /^\p{Ll}+[ ,]|\.$/u.test(text);
-  const weight = isJournal || isLogo ? 0.3 : isStated ? 1.6 : words < 3 || isByline || isProse ? 0.75 : 1;
+  const weight = isJournal || isLogo || isFormula ? 0.3 : isStated ? 1.6 : words < 3 || isByline || isProse ? 0.75 : 1;
   return sizeOf(lines[0]!) * weight * (1 - (0.1 * lines[0]!.baseline) / page.height);
 }
 

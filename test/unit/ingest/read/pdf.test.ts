@@ -103,14 +103,28 @@ it('joins words and DOIs at line ends, and keeps the hyphen of a compound', () =
   ]);
 });
 
-it.each(['Research Article', 'Harbors', 'Journal of Harbor Studies'])(
-  'does not take the banner "%s" for the title',
-  (text) => {
-    const pages = paperPages(beacon);
-    pages[0].unshift({ text, x: 60, y: 50, size: 26 });
-    expect(read(makePdf(pages)).paper.title).toBe(beacon.title);
-  },
-);
+it.each([
+  'Research Article',
+  'Harbors',
+  'Journal of Harbor Studies',
+  'H A R B',
+  'Abst rac t',
+  '(2): -2^2(t) = 1232a /#2(x)',
+])('does not take the banner "%s" for the title', (text) => {
+  const pages = paperPages(beacon);
+  pages[0].unshift({ text, x: 60, y: 50, size: 26 });
+  expect(read(makePdf(pages)).paper.title).toBe(beacon.title);
+});
+
+it('reads the inverted names of a cover sheet', () => {
+  expect(paperOf({ authors: 'Della Porta, Anna; Holm, E.' }).authors).toEqual(['Anna Della Porta', 'E. Holm']);
+});
+
+it('finds a list without heading whose entries have only arXiv ids', () => {
+  const references = [1, 2, 3, 4].map((n) => `[${n}] K. Berg and W. Li, arXiv:1506.0750${n} [Inspire].`);
+  const ids = paperOf({ heading: '', references }).references.map(({ identifiers }) => identifiers.arxiv);
+  expect(ids).toEqual(['1506.07501', '1506.07502', '1506.07503', '1506.07504']);
+});
 
 it('takes no DOI from a page that prints two', () => {
   expect(paperOf({ imprint: 'doi:10.99999/one and doi:10.99999/two' }).identifiers).toEqual({});

@@ -28,8 +28,55 @@ it.each([
   ['Hecht, Brent; Gergle, Darren: «Sprachen im Netz», in: Medien 7 (1), 2013', 'Brent Hecht', 2013],
   ['Hector Berg and Kenneth Li, "«Epics»", ACM SIGMOD Record, May 1987, pp. 249-259.', 'Hector Berg', 1987],
   ['I. Berg and J. Wu. «Broadcasting in ad hoc networks». IEEE Mobile Networking, pages 5–9, 2004.', 'I. Berg', 2004],
+  ['Haug, Sonja/Weber, Karsten (2003), «Tausch im Netz: eine Studie», Zürich/Berlin.', 'Sonja Haug', 2003],
+  ['Podeh, Elie: «Between Stagnation and Renewal», in: Harbor Review, Vol. 9, 2005.', 'Elie Podeh', 2005],
+  ['Garvey, Donal (1985): «The history of tolls», in: Population Trends 39, 22-30.', 'Donal Garvey', 1985],
+  ['Amorim Neto, Otávio (ed.) (2006), «The Tidal Calculus», Cape Town: Zebra Press.', 'Otávio Amorim Neto', 2006],
+  ['Berg, J. 1990. «Harbor trouble. Tides and the loss of order». London: Routledge.', 'J. Berg', 1990],
+  [
+    'Berg, C. «Random processes for harbors». Sea Computation and Tide Learning. MIT Press, Boston, 2006.',
+    'C. Berg',
+    2006,
+  ],
+  ['Berg, K. (2013b). «“Loads of ships”: A theory of ports». Port Review, 48(5), 594-612.', 'K. Berg', 2013],
+  ["Berg, J.A. and D. Li, 1996, '«Brands versus labels»', Harbor Business Review, 99-111.", 'J. A. Berg', 1996],
+  ['Berg, K. (2015): „«Häfen im Sturm. Teil II»“. In: Das Zeichen 99, 36–46.', 'K. Berg', 2015],
+  ['Meyer B.N., Holm, N.R. and Li, J.L. 1982. «Brine shrimp as an assay». Planta Med. 45, 31-32.', 'B. N. Meyer', 1982],
+  ['Berg J and Li L N 1957 «Theory of cold tides» Phys. Rev. 108 1175–204', 'J Berg', 1957],
+  ['OECD (1997), «Review of Harbor Work», Paris.', 'OECD', 1997],
+  ['IPCC, 2014: «Climate Change 2014: Synthesis Report». IPCC, Geneva.', 'IPCC', 2014],
   ['«The future of small farms». (2004). Rural Studies, 3(1), 1-9.', undefined, 2004],
 ])('reads %s', (marked, firstAuthor, year) => {
   const [reading] = readCitation(marked.replace(/[«»]/g, '')).readings;
   expect([reading.title, reading.authors[0], reading.year]).toEqual([/«(.*)»/.exec(marked)[1], firstAuthor, year]);
+});
+
+it.each([
+  ['Berg A. B., Jones C., 2005, MNRAS, 360, 1', 'A. B. Berg', 'MNRAS', '360', '1'],
+  ['Berg, J. F., & White, S. D. M. 1997, ApJ, 490, 493', 'J. F. Berg', 'ApJ', '490', '493'],
+  ['Tide Collaboration, Berg, P. A., Li, N., et al. 2016, A&A, 594, A13', 'P. A. Berg', 'A&A', '594', 'A13'],
+  [
+    'P. Berg and G. Li, Nucl. Phys. B 360 (1991) 145 [hep-ph/9507385] [INSPIRE].',
+    'P. Berg',
+    'Nucl. Phys. B',
+    '360',
+    '145',
+  ],
+  ['G. Berg et al. [TIDE Collaboration], Phys. Lett. B 716, 1 (2012).', 'G. Berg', 'Phys. Lett. B', '716', '1'],
+  ['Berg, Y.; Li, X. Angew. Chem., Int. Ed. 2010, 49, 1234.', 'Y. Berg', 'Angew. Chem., Int. Ed.', '49', '1234'],
+  ['Berg J and Li J R 1957 Phys. Rev. 108 1175', 'J Berg', 'Phys. Rev.', '108', '1175'],
+])('finds no title in %s', (text, firstAuthor, venue, volume, pages) => {
+  const [reading] = readCitation(text).readings;
+  expect([reading.title, reading.authors[0], reading.venue, reading.print]).toEqual([
+    '',
+    firstAuthor,
+    venue,
+    { volume, pages },
+  ]);
+});
+
+it('takes an old arXiv id without its label', () => {
+  expect(readCitation('P. Berg, Nucl. Phys. B 3 (1995) 1 [hep-ph/9507385].').identifiers).toEqual({
+    arxiv: 'hep-ph/9507385',
+  });
 });
