@@ -38,7 +38,8 @@ const patience = 2_000_000;
 const shortSearch = 500;
 // Abbreviations made of abbreviations double with each line: together they may put in so many characters, and the file's length.
 const mostPutIn = 1_000_000;
-const fieldStart = /([^\s={}(),"#%@]+)\s*=\s*/y;
+// Scopus numbers some fields behind a space: "funding_text 1".
+const fieldStart = /([^\s={}(),"#%@]+)(?:[ \u00a0]\d\d?)?\s*=\s*/y;
 const goesOn = /\s*,?\s*[a-z][\w-]*\s*=\s*["{\d]/iy;
 const bareWord = /[^\s,#{}()"=]+/y;
 const spaces = /(?:\s|%[^\n]*)*/y;

@@ -12,7 +12,10 @@ const maxNameLength = 300;
 
 /** The people of a cell, with `others` at the end if the list is cut short. */
 export function readPeople(cell = ''): CslName[] {
-  const text = cell.replace(/\s+/g, ' ').replace(/ ?\(\d+\)/g, '');
+  const text = cell
+    .normalize('NFC')
+    .replace(/\s+/g, ' ')
+    .replace(/ ?\((?:\d+|[^\s()@]+@[^\s()]+)\)/g, '');
   const names = (/[;|；]/.test(text) ? text.split(/[;|；]/) : text.split(/,? (?:and|&) |[、，]/).flatMap(splitAtCommas))
     .map((name) => name.trim().replace(/^(?:and|&) /, ''))
     .filter((name) => name !== '');

@@ -79,9 +79,17 @@ function toCsl(fields: Fields, type: string | undefined, dateOrder: DateOrder): 
     ISBN: fields.isbn,
     ISSN: fields.issn,
     DOI: fields.doi,
-    PMID: /^\D*([1-9]\d*)(?:\.0|\/)?$/.exec(fields.pmid ?? '')?.[1],
+    PMID: readPmid(fields.pmid ?? ''),
     PMCID: /^\D*([1-9]\d*)\/?$/.exec(fields.pmcid ?? '')?.[1],
   };
+}
+
+/** Spreadsheets format it as a number: "30,922,926", "3.0922926E+07". One that they have rounded is not read. */
+function readPmid(cell: string): string | undefined {
+  const text = cell.normalize('NFKC');
+  const [, first, rest, exponent] = /^([1-9])[.,](\d+)E\+?(\d+)$/i.exec(text) ?? [];
+  if (rest !== undefined) return rest.length === Number(exponent) ? first + rest : undefined;
+  return /^\D*([1-9]\d*)(?:\.0|\/)?$/.exec(text.replace(/(?<=\d)[,.' ](?=\d{3}(?!\d))/g, ''))?.[1];
 }
 
 /** The year column wins over a date of another year, which is usually that of the online version. */

@@ -9,11 +9,13 @@ export interface RisRecord {
 
 export interface RisFile {
   readonly records: readonly RisRecord[];
-  /** Lines outside of records that are no blank lines. */
+  /** Lines outside of records that may have content. */
   readonly strays: readonly { readonly line: number; readonly text: string }[];
 }
 
-const tagLine = /^\s{0,3}([A-Z][A-Z0-9])(?: {1,3}|\t)-(?:\s+(.*))?$/;
+const tagLine = /^\s{0,3}([A-Z][A-Z0-9])\s{1,3}[-–](?:\s+(.*))?$/;
+/** Ovid and Wiley write these between their records. */
+const exportNote = /^(?:$|\d+\.$|Record #\d|Provider: |Content: |Link to the Ovid)/;
 // Tags whose text is long enough to be broken over lines; names and numbers never are.
 const wrapped = new Set([
   'TI',
@@ -55,7 +57,7 @@ export function splitRis(text: string): RisFile {
       current ??= new OpenRecord(line);
       current.add(tag, (found![2] ?? '').trim(), written);
     } else if (current !== null) (current as OpenRecord).continue(written);
-    else if (written.trim() !== '') strays.push({ line, text: written.trim() });
+    else if (!exportNote.test(written.trim())) strays.push({ line, text: written.trim() });
   });
   close();
   return { records, strays };

@@ -95,7 +95,9 @@ export class RowReader {
     const width = cells.findLastIndex(Boolean) + 1;
     if (width > maxColumns)
       throw new StemmaError('too-large', `${this.#file}, line ${line}: a row may have ${maxColumns} columns.`);
-    return width === 0 ? null : { line, cells: cells.slice(0, maxColumns) };
+    // A table copied from a chat or a README brings its code fence.
+    const isEmpty = width === 0 || (width === 1 && /^```\w*$/.test(cells[0]!));
+    return isEmpty ? null : { line, cells: cells.slice(0, maxColumns) };
   }
 
   explain(error: unknown): unknown {
@@ -123,7 +125,10 @@ export class RowReader {
 
 /** Removes invisible characters, and what keeps a spreadsheet from calculating: `="0123"`, `'=text`. */
 function cleanCell(written: string): string {
-  const cell = written.replace(/[\u200B\u2060\uFEFF]/g, '').trim();
+  const cell = written
+    .replace(/[\u200B\u2060\uFEFF]/g, '')
+    .normalize('NFC')
+    .trim();
   if (!/^['="]/.test(cell)) return cell;
   const quoted = /^="([^"]*)"$/.exec(cell)?.[1];
   return quoted ?? cell.replace(/^'(?='*[=+@\t\r-]|\d+$)/, '');

@@ -115,7 +115,9 @@ function recordsOf(rows: readonly Row[], name: string, warnings: string[]): Fiel
       warnings.push(`${name}, line ${line}: ${shiftedRow}. It was read as plain text.`);
       return { line, fields: { citation: cells.filter(Boolean).join(', ') } };
     }
-    if (namingFields.some((field) => field in fields) || (fields.authors && fields.year)) return { line, fields };
+    const isTotal = /^(?:grand )?(?:totals?|sum)$/i.test(fields.title ?? '') && fields.authors === undefined;
+    const isNamed = namingFields.some((field) => field in fields) || (fields.authors && fields.year);
+    if (isNamed && !isTotal) return { line, fields };
     warnings.push(`${name}, line ${line}: no title or identifier; left out: ${cells.join(' ').trim().slice(0, 200)}`);
     return [];
   });

@@ -269,3 +269,8 @@ describe('any entries, written and read back', () => {
     );
   });
 });
+
+it("reads Scopus's numbered field names without a warning", () => {
+  const text = '@ARTICLE{a,\ntitle={Tides},\nfunding_text\u00a01={None},\nfunding_text 2={None},\nyear={2020},\n}';
+  expect(readBibtexList(text, { name: 'x.bib' }).warnings).toEqual([]);
+});

@@ -104,3 +104,8 @@ describe('RIS records', () => {
     );
   });
 });
+
+it('reads tags that a word processor has changed, and passes over the notes of an export', () => {
+  const text = 'Record #1 of 1\nProvider: Harbor Press\n\nTY  - JOUR\nTI\u00a0\u00a0– Tides under ice\nER  - \n';
+  expect([mention(text).title, read(text).warnings]).toEqual(['Tides under ice', []]);
+});

@@ -40,6 +40,10 @@ describe('a table gives the same papers', () => {
     ["Web of Science's tags", csv([['TI', 'AU', 'PY', 'DI'], ...rows], '\t')],
     ['unknown headers', csv([['Otsikko', 'Tekijät', 'Vuosi', 'Tunniste'], ...rows])],
     ['no header', csv(rows)],
+    ['accents as separate characters', clean.normalize('NFD')],
+    ['a code fence', `\`\`\`csv\n${clean}\`\`\`\n`],
+    ['a row of totals', `${clean}Total,,4040,\n`],
+    ['e-mail addresses behind names', clean.replace('Holm, Eva', 'Holm, Eva (eva@example.org)')],
     ['Windows-1252', Buffer.from(clean, 'latin1')],
     ['UTF-16 without a mark', Buffer.from(clean, 'utf16le')],
     ['an Excel workbook', workbookOf({ Notes: sheetOf(['Searched in May']), Hits: sheetOf(header, ...rows) })],
@@ -161,4 +165,14 @@ describe('the decoder', () => {
     for (let cut = 6; cut < bytes.length; cut++)
       expect(await text(decodeStream(Readable.from([bytes.subarray(0, cut), bytes.subarray(cut)])))).toBe(written);
   });
+});
+
+it.each([
+  ['30,922,926', '30922926'],
+  ['30\u00a0922\u00a0926', '30922926'],
+  ['3.0922926E+07', '30922926'],
+  ['3.09E+07', undefined],
+])('reads the PMID %s as %s', async (cell, pmid) => {
+  const { entries } = await readFileOf('a.csv', `Title,Year,PMID\nTides under ice,2020,"${cell}"\n`);
+  expect(entries[0].pmid ?? undefined).toBe(pmid);
 });
