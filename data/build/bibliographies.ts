@@ -124,6 +124,7 @@ function toPaperLine(
     authors: best.authors,
     year: best.year,
     venue: merged.venue,
+    ...named.corrected,
     type: named.type ?? typeOfVenue(merged.venue),
     identifiers: { ...(note === undefined ? {} : identifiersIn(note)), ...identifiersOf(merged, named) },
     ...(named.names === undefined ? {} : { shortNames: named.names }),

@@ -22,9 +22,10 @@ export function readPaperNames(text: string): Map<string, PaperNames> {
 
 function checked(key: string, value: unknown): PaperNames {
   if (!isObject(value)) throw wrong(key, 'an object');
-  const { names, links, type, identifiers, doiVersion, ...rest } = value;
+  const { names, links, type, identifiers, doiVersion, corrected, ...rest } = value;
   const [unknown] = Object.keys(rest);
-  if (unknown !== undefined) throw wrong(key, `only names, links, type, identifiers and doiVersion, not "${unknown}"`);
+  if (unknown !== undefined)
+    throw wrong(key, `only names, links, type, identifiers, doiVersion and corrected, not "${unknown}"`);
   if (names !== undefined && !isTextList(names)) throw wrong(key, 'names to be a list of strings');
   if (links !== undefined && !(isTextList(links) && links.every(isUrl))) throw wrong(key, 'links to be a list of URLs');
   if (type !== undefined && !types.includes(type as PaperType))
@@ -37,6 +38,9 @@ function checked(key: string, value: unknown): PaperNames {
     !(isObject(doiVersion) && isText(doiVersion.venue) && Number.isInteger(doiVersion.year))
   )
     throw wrong(key, 'doiVersion to have a venue and a year');
+  const isCorrection = ([field, text]: [string, unknown]) => ['title', 'venue'].includes(field) && isText(text);
+  if (corrected !== undefined && !(isObject(corrected) && Object.entries(corrected).every(isCorrection)))
+    throw wrong(key, 'corrected to have a title or a venue');
   return value as PaperNames;
 }
 

@@ -45,6 +45,8 @@ export interface PaperLine extends NotesOfPaper, Pick<ReaderNotes, 'pages' | 'wo
 export interface PaperNames {
   readonly names?: readonly string[];
   readonly links?: readonly string[];
+  /** Where the source has lost capitals, or names the venue loosely. */
+  readonly corrected?: Partial<Pick<PaperLine, 'title' | 'venue'>>;
   /** Where the rule over venues would be wrong. */
   readonly type?: PaperType;
   /** Where the DOI is that of another version than the copy that was read. */

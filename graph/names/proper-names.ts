@@ -11,9 +11,16 @@ const smallWords = new Set(
 
 /** Names that the word list has as ordinary words too. */
 const names = new Set(
-  `amazon android apache arctic antarctic azure berlin bloom boston brazil byzantine canada chile china chinese danish drosophila dutch earth
-   english euclidean facebook french gaussian german google greek hamming holland internet japan java linux mars monte newton
+  `achilles amazon android apache arctic antarctic azure berlin bloom boston brazil byzantine canada chile china chinese danish delos docker drosophila dutch earth
+   english euclidean facebook french gaussian german google greek hamming holland internet japan java linux mars monte newton omega
    pacific pascal python roman salmonella shanghai swiss texas turkey twitter venus wales yahoo`.split(/\s+/),
+);
+
+/** Ordinary words that the word list lacks. */
+const technicalWords = new Set(
+  'backend backends exascale frontend mempool middleware multicore performant petascale runtime stateful terascale'.split(
+    ' ',
+  ),
 );
 
 /** Whether the title capitalizes ordinary words, so that a capital says nothing. */
@@ -33,7 +40,7 @@ export function capitalizedWords(text: string): string[] {
 export const isOrdinaryWord = memoize((word): boolean => {
   const lower = word.toLowerCase();
   if (names.has(lower)) return false;
-  if (smallWords.has(lower) || isListed(lower)) return true;
+  if (smallWords.has(lower) || technicalWords.has(lower) || isListed(lower)) return true;
   if (
     /^[a-z]{3,}(?:[ai]bility|[ai]ble|i[sz](?:ation|ed|ing)|less|ness|omics?|ically|ases?|ated|tions?|ative)$/.test(
       lower,

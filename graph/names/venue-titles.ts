@@ -70,6 +70,15 @@ CHI: Conference on Human Factors in Computing Systems
 UIST: ACM Symposium on User Interface Software and Technology
 WWW: International World Wide Web Conference
 CIKM: ACM International Conference on Information and Knowledge Management
+WSDM: ACM International Conference on Web Search and Data Mining
+SIGIR: International ACM SIGIR Conference on Research and Development in Information Retrieval
+ICDM: IEEE International Conference on Data Mining
+AISTATS: International Conference on Artificial Intelligence and Statistics
+ISMM: International Symposium on Memory Management
+CONCUR: International Conference on Concurrency Theory
+FMCO: International Symposium on Formal Methods for Components and Objects
+HPDC: International Symposium on High-Performance Parallel and Distributed Computing
+MobiSys: International Conference on Mobile Systems, Applications, and Services
 DaMoN: International Workshop on Data Management on New Hardware
 IPTPS: International Workshop on Peer-to-Peer Systems
 LISA: Large Installation System Administration Conference
@@ -111,6 +120,8 @@ export interface VenueTitle {
 export function venueTitle(printed: string, year: number | null, ordinal?: string): VenueTitle | null {
   const name = exactName(printed);
   if (name === null) return null;
+  // Google Scholar names the journal for papers of the years before it.
+  if (name === 'PVLDB' && year !== null && year < firstPvldb) return venueTitle('VLDB', year, ordinal);
   const conference = conferences.get(name);
   if (name === 'PVLDB' || (name === 'VLDB' && (year ?? 0) >= firstPvldb))
     return { type: 'article-journal', venue: 'Proceedings of the VLDB Endowment' };

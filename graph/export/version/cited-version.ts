@@ -16,6 +16,7 @@ import {
   usualAuthors,
   usualImprint,
   withAcronyms,
+  withVowellessAcronyms,
 } from './from-references.ts';
 import { type Imprint, readInstitution, withoutYear } from './imprint.ts';
 
@@ -73,7 +74,7 @@ function fromReferences(paper: StoredPaper, references: readonly ReadReference[]
     title:
       type === 'article-journal' && references.every(({ title, print }) => title === null && print !== undefined)
         ? ''
-        : paper.title,
+        : withVowellessAcronyms(paper.title),
     authors: usualAuthors(references) ?? [],
     type,
     venue: imprint?.venue || null,
@@ -99,7 +100,7 @@ function tidied(version: Version): Version {
     return {
       ...version,
       title: version.title.replace(/ \((?:extended|full) version\)$/i, ''),
-      venue: withoutYear(name) || null,
+      venue: withoutYear(name).replace(/(?<=\d)(?:St|Nd|Rd|Th)\b/, (ending) => ending.toLowerCase()) || null,
     };
   if (type !== 'article-journal') return version;
   const numbers = print?.volume === undefined ? /^(.+) ((?:[A-Z]+-)?\d{1,3})(?:\((\d+)\))?$/.exec(name) : null;

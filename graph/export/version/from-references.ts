@@ -86,9 +86,10 @@ export function usualAuthors(references: readonly PrintedReference[]): readonly 
 export function namesInTitle(title: string, others: readonly string[], abstract: string | null): string[] {
   if ((abstract === null && others.every((other) => other === title)) || !isTitleCase(title)) return [];
   const sentences = others.filter((other) => !isTitleCase(other));
-  // Many authors forget their braces, so a third of them is enough.
+  const isLone = (word: string) => sentences.some((other) => capitalizedWords(other).join() === word);
+  // Many authors forget their braces, so a third of them is enough. A single one may have put too many.
   const printed = [...groupBy(sentences.flatMap(capitalizedWords), (word) => word)].flatMap(([word, all]) =>
-    3 * all.length >= sentences.length ? [word] : [],
+    3 * all.length >= sentences.length && (all.length > 1 || isLone(word)) ? [word] : [],
   );
   // An abstract capitalizes the words that it abbreviates.
   const prose = abstract?.replace(/(?:\p{Lu}[\p{L}-]+ ){1,8}\(/gu, '') ?? '';
@@ -105,6 +106,13 @@ export function withAcronyms(title: string, others: readonly string[]): string {
     const acronym = acronyms.find((one) => one.length === word.length && one.toLowerCase() === word.toLowerCase());
     return acronym === undefined || isOrdinaryWord(word) ? word : acronym;
   });
+}
+
+/** A style has lowered every word without a vowel: "dbms", "tcp". For titles that only references give. */
+export function withVowellessAcronyms(title: string): string {
+  return title.replace(/(?<![\p{L}\d./'’])[b-df-hj-np-tv-xz]{3,5}(?![\p{L}\d/]|[.:]\S)/gu, (word) =>
+    isOrdinaryWord(word) ? word : word.toUpperCase(),
+  );
 }
 
 /** The first of the items with the highest merits, which are compared in order. */

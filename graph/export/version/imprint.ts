@@ -54,6 +54,8 @@ export function readImprint(printed: string): Imprint {
   const url = /\bhttps?:\/\/(?!(?:dx\.)?doi\.)[\w.-]+\.[a-z]{2,}(?:\/[^\s,]*?)?(?=[.,]? ?$|, |\.? [A-Z([])/.exec(
     printed,
   )?.[0];
+  const rfc = /\b(?:RFC|Request for Comments)[ :#-]{0,2}(\d{1,4})\b/.exec(text)?.[1];
+  if (rfc !== undefined) return { type: 'report', venue: 'RFC Editor', issue: rfc, genre: 'RFC', url };
   if (thesis.test(text)) return { ...readInstitution(text, 'thesis'), url };
   const name = withoutYear(text.replace(ordinalWord, inDigits)).split(venueEnd, 1)[0]!;
   const venue = trimmed(name.replace(/^\w+ ?[:,] (?=Proc|\d)/, '').replace(/, (?![^,]*(?:, [^,]*)?\band\b).*/, ''));

@@ -89,3 +89,30 @@ it.each([
 ])('reads "%s"', (text, imprint) => {
   expect(readImprint(text)).toMatchObject(imprint);
 });
+
+const stubOf = (title, year, ...references) =>
+  citedVersion(storedPaper({ id: 'a', title, year }), { records: [], references, listed: [] });
+
+it('describes an RFC as a numbered report', () => {
+  expect(stubOf(title, 1990, cited(1990, 'RFC 1157, May 1990.'))).toMatchObject({
+    type: 'report',
+    venue: 'RFC Editor',
+    print: { genre: 'RFC', issue: '1157' },
+  });
+});
+
+it('does not name a journal for the years before it began', () => {
+  expect(stubOf(title, 1993, cited(1993, 'PVLDB, pages 256-267, 1993.')).type).toBe('paper-conference');
+});
+
+it('restores acronyms without vowels in a title that only references give', () => {
+  const lowered = 'Testing dbms rhythms over tcp at www.tds.org';
+  expect(stubOf(lowered, 2010, cited(2010, 'In OSDI, 2010.', lowered)).title).toBe(
+    'Testing DBMS rhythms over TCP at www.tds.org',
+  );
+});
+
+it('takes no names from one reference that capitalizes several words', () => {
+  const references = [cited(2012, 'In OSDI, 2012.', 'Tides in Raft Clusters of the northern coastal harbors')];
+  expect(versionOf([conference], { references }).print.properNames).toEqual([]);
+});
