@@ -8,11 +8,11 @@ import { isVenue, yearPattern } from './publication.ts';
 
 const role = String.raw`,? ?[([](?:(?:[Ee]ds?|[Ee]ditors?|Hr?sg|Hgg?|[Oo]rgs?|dir|coords?)\.?|(?:with|in co-?op)[^()]*)[)\]]|,? eds?\.`;
 const beforeYear = new RegExp(
-  String.raw`^([^\d“"„«»:()[\]]{4,400}?)(,? et al\.?)?(?:${role})?(?=[.,]? ?\(${yearPattern}[^()]{0,12}\)|[.,]? ${yearPattern}[a-z]?(?:[.:,] | .*\d \d+(?:[-–]\d+)?$))`,
+  String.raw`^([^\d“"„«»:()[\]]{4,400}?)(,? et al\.?| u\. ?a\.)?(?:${role})?(?=[.,]? ?\(${yearPattern}[^()]{0,12}\)|[.,]? ${yearPattern}[a-z]?(?:[.:,] | .*\d \d+(?:[-–]\d+)?$))`,
   'u',
 );
 const beforeTitle = new RegExp(
-  String.raw`^([^\d“"„«»:()[\],]{2,40},[^\d“"„«»:()[\]]{2,300}?)(,? et al\.?)?(?:${role})?(?=(?::|(?<=\p{Ll}{2})\.) .{10,}\b${yearPattern}\b)`,
+  String.raw`^([^\d“"„«»:()[\],]{2,40},[^\d“"„«»:()[\]]{2,300}?)(,? et al\.?| u\. ?a\.)?(?:${role})?(?=(?::|(?<=\p{Ll}{2})\.) .{10,}\b${yearPattern}\b)`,
   'u',
 );
 const separator = /,? ?[;/&] ?|,? (?:and|und|et|y|e) /;

@@ -68,7 +68,9 @@ export function readNames(text: string, at = 0, mayBeSurnames = false): NameList
 function dottedList(text: string, at: number): NameList | null {
   const first = dottedName(text, at);
   if (first === null || !/^(?:[,;]| and | & | et al)/.test(text.slice(first.end, first.end + 6))) return null;
-  return list(text, at, dottedName, [dottedName, invertedName, nextCompactName]);
+  const people = list(text, at, dottedName, [dottedName, invertedName, nextCompactName])!;
+  // Behind a title, "Washington D.C." is a place.
+  return at > 0 && people.names.length === 1 && !people.hasMore ? null : people;
 }
 
 /** Words and initials up to a year in brackets or "et al.". */

@@ -251,6 +251,8 @@ function titleFirst(text: string): CitationReading {
 /** A lone full name may be the title ("Amazon Web Services. http://…"): then nothing that reads like a title follows. */
 export function isFollowedByTitle(text: string, { end, evidence, hasMore, isSurnames }: NameList): boolean {
   const rest = text.slice(end);
+  // "Anna Berg (Harbor Institute, UK)" is a person with an affiliation.
+  if (/^\s?\([^()]*\)?\W*$/.test(rest)) return false;
   // "Guardians and Actions: Linguistic Support for …" is all title.
   if (isSurnames && !hasMore && /^\s?:/.test(rest)) return false;
   // Behind the full stop of an initial, a title may begin with anything: "1H NMR …", "‘Immunising’ physicians …".

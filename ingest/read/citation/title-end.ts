@@ -23,6 +23,8 @@ const venueStart = new RegExp(
     // "… (Oxford University Press, Oxford, 2001)", "…; Springer: Berlin", "…, 2nd ed.", "…, Computer Science Press".
     String.raw`\s+\((?=[^()]{3,150},\s(?:1[6-9]|20)\d\d\)(?:[.,;]|$|\s(?:pp?|Chap)\.))`,
     String.raw`\s+(?=\((?:\p{Lu}\p{Ll}{2,8}\.?\s)?(?:19|20)\d\d\),)`,
+    // "… (JMLR 2009)" at the end.
+    String.raw`\s\((?=\p{Lu}[^()]{1,40}\s(?:19|20)\d\d\)\.?$)`,
     // "…, World Health Organization, Geneva, Switzerland, 2016": publisher, town and country.
     String.raw`,\s+(?=\p{Lu}[^,.:]{2,60},\s(?:\p{Lu}\p{Ll}+\s?){1,3},\s(?:[A-Z]{2},\s(?=USA))?(?:\p{Lu}\p{L}+\s?){1,2},\s(?:19|20)\d\d\b)`,
     String.raw`;\s+(?=\p{Lu}[^;:]{2,70}:\s\p{Lu}[^;:]{2,60}\d{4}|\p{Lu}[\p{L}-]+,\s\p{Lu}\.)`,
@@ -81,6 +83,7 @@ const noSubtitle =
 
 /** "Gender trouble. Feminism and the subversion of identity. London: Routledge": the imprint or the book follows it. */
 function isBookSubtitle(title: string, sentence: string, rest: string): boolean {
+  if (sentence === '') return false;
   // Capitals that the title does not use mark the name of a series.
   if (/^[^\p{Lu}]{20,}$/u.test(title.slice(1)) && !/\s\p{Ll}{4}/u.test(sentence)) return false;
   const isPhrase =
@@ -117,7 +120,9 @@ export function bareTitle(title: string): string {
       .replace(/^(?:\p{Extended_Pictographic}|\uFE0F|\s)+|(?:\p{Extended_Pictographic}|\uFE0F|\s)+$/gu, '')
       // The mark of the sort of work in Chinese citations.
       .replace(/\s*\[[A-Z](?:\/[A-Z]{2})?\]$/, '')
-      .replace(/^(?:[\s.,:;'`–—-]|[“"](?![^”"]+[”"].))+|[\s,;:”"`]+$/g, '')
+      .replace(/^(?:[\s.,:;'`–—-]|[“"](?![^”"]+[”"].))+|[\s,;:`]+$/g, '')
+      // A closing quote stays if the title opens it.
+      .replace(/^([^“"„]*?)[\s,;:”"]+$|[,;:](?=[”"]$)/, '$1')
       .replace(/(?<!\.\p{L}|\betc|\bal)\.$/u, '')
   );
 }

@@ -119,7 +119,7 @@ function beginsGroup(next: ListRecord, owner: ListRecord): boolean {
 /** Details that lead to several papers in the same words are a list under a topic, and stay apart. */
 function attach(owner: ListRecord, details: readonly ListRecord[], pattern: ListPattern): void {
   const forms = details.filter(isLocated).map(({ text }) => text.replace(/https?:\S+|\P{L}/gu, ''));
-  if (new Set(forms).size < forms.length) return;
+  if (forms.length > 0 && 2 * new Set(forms).size <= forms.length) return;
   const citations = details.filter((detail) => lendsTitle(detail, owner));
   for (const detail of details) {
     if (citations.length > 1 && citations.includes(detail)) continue;

@@ -75,6 +75,8 @@ function hasTitle(record: ListRecord, isRegular: boolean, parents: ReadonlySet<B
   const hasForm = mark !== 'plain' || isTitleCase(first.title);
   if (type === 'heading')
     return (isLocated(record) || first.authors.length > 0) && (isRegular || (title.score >= 3 && isLocated(record)));
+  // Two words may have the form of a name, but not beside authors and a year.
+  if (isLocated(record) && isRegular && isCited) return true;
   if (isLocated(record)) return title.score >= (isRegular ? 0 : 1) && (isRegular || hasForm);
   if (mark === 'quote')
     return isListed

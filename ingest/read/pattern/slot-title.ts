@@ -60,7 +60,7 @@ export function slotTitle(written: string, isMarked: boolean, isRepeated: IsRepe
   const start = titleStart(whole, isRepeated);
   const text = whole
     .slice(start)
-    .replace(/[\s[(（【:,;|/\\–—-]+$/, '')
+    .replace(/(?:[,.] [Ii]n)?[\s[(（【:,;|/\\–—-]+$|[,.] [Ii]n$/, '')
     .replace(/^[[《]([^[\]《》]+)[\]》]$|^[«„]\s?([^«„]+?)\s?[»“]$/, '$1$2');
   const before = whole.slice(0, start);
   const end = titleEnd(text, isMarked, isRepeated);

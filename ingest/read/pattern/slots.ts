@@ -90,6 +90,8 @@ function plainText(slot: Slot | undefined): string {
 function flows(lead: string, { text, mark }: Slot, after: string): boolean {
   if (mark === 'link' || mark === 'gap' || mark === 'plain') return false;
   const before = lead.slice(-40);
+  // The quotes around it delimit it already.
+  if (/(?:^|\s)["“]$/.test(before) && /^[.,]?["”]/.test(after)) return true;
   const words = wordsOf(text).length;
   if (words > 3 || !/^[\p{L}\d]/u.test(text) || isPublication(text)) return false;
   if (/\p{L}-?$/u.test(before) || isOpenEnded(before)) return true;

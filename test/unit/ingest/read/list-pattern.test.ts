@@ -182,3 +182,47 @@ describe('identifiers', () => {
     );
   });
 });
+
+const link = '[[paper](https://arxiv.org/abs/2103.99901)]';
+const withDetails = (title: string, at: number) =>
+  `- **${title} (KDD 2020)**\n  - Anna Berg, Carl Lind, John Tessaly\n  - [[Paper]](https://arxiv.org/abs/2103.9990${at})\n`;
+
+it.each([
+  ['"in" before an italic venue', `* Tides under Ice: A Survey, in *arXiv* 2024. ${link}`, 'Tides under Ice: A Survey'],
+  [
+    'emphasis inside quotes',
+    `Ba, Jimmy Lei, and Anna E. Berg. "**Tide networks**." arXiv preprint (2016). ${link}`,
+    'Tide networks',
+  ],
+  [
+    'a venue in brackets',
+    `- Anna E. Berg, Peter Stone, Learning the Tides: A Survey (JMLR 2009) ${link}`,
+    'Learning the Tides: A Survey',
+  ],
+  [
+    'a quotation at its end',
+    '- [Attacks against "Calm Seas"](https://arxiv.org/abs/2103.99901)',
+    'Attacks against "Calm Seas"',
+  ],
+  [
+    'a quotation at its start',
+    `- “Calm Seas”: Forecasting Tides from Space, WACV 2018. ${link}`,
+    '“Calm Seas”: Forecasting Tides from Space',
+  ],
+  [
+    'two copies among its details',
+    '**Tides Emerge in Deep Harbor Models**\n\n- arxiv: <http://arxiv.org/abs/2103.99901>\n- paper: <https://a.org/1.pdf>\n- paper: <https://b.org/2.pdf>',
+    'Tides Emerge in Deep Harbor Models',
+  ],
+  [
+    'the form of a name',
+    ['Geodesic Forests', ...works.map(({ title }) => title)].map(withDetails).join(''),
+    'Geodesic Forests',
+  ],
+])('reads a title with %s', (_, text, title) => {
+  expect(papersIn(text)[0]).toMatchObject({ title });
+});
+
+it('takes no affiliation for a title', () => {
+  expect(papersIn('- [Peter Berg (Department of Tides, Harbor School, USA)](https://example.org/berg)')).toEqual([]);
+});
