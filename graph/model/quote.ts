@@ -11,9 +11,10 @@ const ownWork = /\b(?:we|our|ours|(?:this|the (?:present|current)) (?:paper|work
 const descent =
   /\b(?:based (?:up)?on|buil(?:ds?|t|ding) (?:up)?on|exten(?:d\w*|sion)|inspir\w+|adapt(?:s|ed)?|adopt\w*|borrow\w*|derive[sd]? from|generali[sz]\w+|improve[sd]? (?:up)?on|modif(?:y|ie[sd])|(?:variant|version) of|(?<!the |as )follow(?:s|ed|ing)?(?![ -]up| by))\b/gi;
 const otherRelation =
-  /\b(?:unlike|(?<!would )like|in contrast|contrasts|differs?|different from|similar(?:ly)? to|resembles?|as in|us(?:es?|ing)|(?<=\bwe (?:\w+ )?)used|employ\w*|appl(?:y|ie[sd])|rel(?:y|ie[sd]) on|leverag\w+|implement(?:s|ed)?|compare[sd]?|outperforms?|(?:consistent|agrees?|in line|in agreement) with|confirm\w*|(?<=\bwe )replicated?)\b/gi;
+  /\b(?:unlike|(?<!would )like|in contrast|contrasts|differs?|different from|similar(?:ly)? to|resembles?|as in|us(?:es?(?! of)|ing)|(?<=\bwe (?:\w+ )?)used|employ\w*|appl(?:y|ie[sd])|rel(?:y|ie[sd]) on|leverag\w+|implement(?:s|ed)?|compare[sd]?|outperforms?|(?:consistent|agrees?|in line|in agreement) with|confirm\w*|(?<=\bwe )replicated?)\b/gi;
 /** Captions, formulas, and two sentences that ran together. */
-const debris = /^(?:Fig(?:ure|\.)|Table) \d+[:.]|[=≤≥∈^]|(?:\p{Ll}{4}|[)\]])\. \S|\] (?:The|We|In)\b/u;
+const debris =
+  /^(?:Fig(?:ure|\.)|Table) \d+[:.]|: (?:Definition|Theorem|Lemma) \d|[=≤≥∈^]|(?:\p{Ll}{4}|[)\]])\. \S|\] (?:The|We|In)\b/u;
 
 interface CitingSentence {
   readonly text: string;
@@ -38,7 +39,8 @@ export function chooseQuote<T extends CitingSentence>(
 
 function scoreOf({ text, citedAt }: CitingSentence, ownNames: readonly string[]): number {
   if (!isWholeSentence(text.trim()) || debris.test(text)) return 0;
-  if (!ownWork.test(text) && !ownNames.some((name) => name !== '' && text.includes(name))) return 0;
+  const clause = citedAt === undefined ? text : clauseAt(text, citedAt);
+  if (!ownWork.test(clause) && !ownNames.some((name) => name !== '' && clause.includes(name))) return 0;
   const brackets = [...text.matchAll(/[[(]([^[\]()]*)[\])]/g)].map(([, inside]) => worksCited(inside!));
   if (brackets.some((count) => count > maxWorksCited)) return 0;
   const states = (words: RegExp) =>
@@ -46,6 +48,14 @@ function scoreOf({ text, citedAt }: CitingSentence, ownNames: readonly string[])
   const relation = states(descent) ? 2 : Number(states(otherRelation));
   const cited = brackets.reduce((sum, count) => sum + count, 0);
   return relation === 0 ? 0 : relation + 1 / Math.max(2, cited + 1);
+}
+
+function clauseAt(text: string, position: number): string {
+  const ends = [...text.matchAll(/(?<!\d);|, so\b/g)].map(({ index }) => index);
+  return text.slice(
+    ends.findLast((end) => end < position) ?? 0,
+    ends.find((end) => end >= position),
+  );
 }
 
 /** In the same clause. */

@@ -50,7 +50,7 @@ export function readNames(text: string, at = 0, mayBeSurnames = false): NameList
   const found =
     list(text, at, invertedName, [invertedName, initialsName], mix) ??
     list(text, at, initialsName, [initialsName, invertedName], mix) ??
-    dottedList(text, at) ??
+    dottedList(text, at, mayBeSurnames) ??
     list(text, at, firstCompactName, [nextCompactName]);
   if (found !== null && found.evidence > 0) return withStragglers(text, found);
   const full = [
@@ -65,12 +65,12 @@ export function readNames(text: string, at = 0, mayBeSurnames = false): NameList
 }
 
 /** A lone "Donald E." is the start of a full name, so a separator must follow the first name. */
-function dottedList(text: string, at: number): NameList | null {
+function dottedList(text: string, at: number, isBehindTitle: boolean): NameList | null {
   const first = dottedName(text, at);
   if (first === null || !/^(?:[,;]| and | & | et al)/.test(text.slice(first.end, first.end + 6))) return null;
   const people = list(text, at, dottedName, [dottedName, invertedName, nextCompactName])!;
   // Behind a title, "Washington D.C." is a place.
-  return at > 0 && people.names.length === 1 && !people.hasMore ? null : people;
+  return isBehindTitle && people.names.length === 1 && !people.hasMore ? null : people;
 }
 
 /** Words and initials up to a year in brackets or "et al.". */

@@ -29,8 +29,11 @@ test("takes the citing paper's own name for 'we'", () => {
   expect(quoted([text], ['Chubby'])).toBe(text);
 });
 
-test('does not quote a relation to something else in the sentence', () => {
-  const text = 'We use three categories of towns, but growth is more complex than that [4].';
+test.each([
+  'We use three categories of towns, but growth is more complex than that [4].',
+  'Older systems [2] use two levels of isolation; we ask when the stronger is needed.',
+  'We study why the use of ferries [4] has declined in small towns.',
+])('does not quote a relation to something else in "%s"', (text) => {
   expect(chooseQuote([{ text, citedAt: text.indexOf('[') }])).toBeUndefined();
 });
 
