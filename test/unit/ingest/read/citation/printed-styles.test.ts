@@ -43,7 +43,7 @@ it.each([
   ['Berg, K. (2015): „«Häfen im Sturm. Teil II»“. In: Das Zeichen 99, 36–46.', 'K. Berg', 2015],
   ['Meyer B.N., Holm, N.R. and Li, J.L. 1982. «Brine shrimp as an assay». Planta Med. 45, 31-32.', 'B. N. Meyer', 1982],
   ['Berg J and Li L N 1957 «Theory of cold tides» Phys. Rev. 108 1175–204', 'J Berg', 1957],
-  ['«Tide Standard». Harbor Bureau, Washington D.C., January 1977.', undefined, 1977],
+  ['«Standard for the Exchange of Tide Tables». Harbor Bureau, Washington D.C., January 1977.', undefined, 1977],
   ['OECD (1997), «Review of Harbor Work», Paris.', 'OECD', 1997],
   ['IPCC, 2014: «Climate Change 2014: Synthesis Report». IPCC, Geneva.', 'IPCC', 2014],
   ['«The future of small farms». (2004). Rural Studies, 3(1), 1-9.', undefined, 2004],
