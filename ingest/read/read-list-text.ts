@@ -16,5 +16,8 @@ export function readListText(
   const { name } = options;
   const { load, read } = textFormats[format];
   load?.();
-  return { ...readWithinLimits(name, text.length, () => read(text, { name })), format };
+  const list = readWithinLimits(name, text.length, () => read(text, { name }));
+  if (format !== 'text' || !/\.(?:rst|adoc|asciidoc|tex)$/i.test(name)) return { ...list, format };
+  const warning = `${name} was read as plain text, so its markup can end up in titles. Convert it to Markdown first, for example with pandoc.`;
+  return { ...list, format, warnings: [warning, ...list.warnings] };
 }

@@ -66,15 +66,16 @@ function fromReferences(paper: StoredPaper, references: readonly ReadReference[]
   if (references.length === 0) return paper;
   const imprint = usualImprint(references.filter(({ year }) => year === paper.year));
   const { doi: _, ...identifiers } = paper.identifiers;
+  const isUntitled = ({ title, print, authors, year, venue, raw }: ReadReference) =>
+    title === null &&
+    ((type === 'article-journal' && print !== undefined) ||
+      (authors.length > 0 && year !== null && (venue !== null || raw.endsWith(`${year})`))));
   const type = imprint?.type ?? (paper.type === 'webpage' ? 'webpage' : 'document');
   return {
     year: paper.year,
     publishedOn: null,
     // The graph shows the whole reference where it has no title.
-    title:
-      type === 'article-journal' && references.every(({ title, print }) => title === null && print !== undefined)
-        ? ''
-        : withVowellessAcronyms(paper.title),
+    title: references.every(isUntitled) ? '' : withVowellessAcronyms(paper.title),
     authors: usualAuthors(references) ?? [],
     type,
     venue: imprint?.venue || null,

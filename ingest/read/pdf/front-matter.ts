@@ -11,7 +11,7 @@ const abstractHeading =
 const afterAbstract =
   /^(?:(?:1|I)\.?\s+\p{Lu}|(?:Introduction|INTRODUCTION)$|Key ?-?[Ww]ords|KEY ?WORDS|Index Terms|Categories and|CCS C|General Terms|ACM Reference|Permission to|©)/u;
 const affiliation =
-  /universi|institu|\b(?:depart|dept|laborator|labs?\b|school|college|cent(?:er|re)\b|hospital|faculty|research|corporation|inc\b|ltd|group|division|academy|report|member|fellow|street|avenue|received|sciences?\b)|@|\b(?:UC|MIT|USA|ETH|IBM)\b/i;
+  /universi|institu|fakult|zentrum|verlag|professor|foundation|\b(?:depart|dept|laborator|labs?\b|school|college|cent(?:er|re)\b|hospital|faculty|research|corporation|inc\b|ltd|group|division|academy|report|papers?\b|member|fellow|street|avenue|received|sciences?\b)|@|\b(?:UC|MIT|USA|ETH|IBM)\b/i;
 const nameWord = /^(?:(?:d['’])?\p{Lu}[\p{L}\p{M}'’.-]*|van|von|de[lnr]?|d[aiou]s?|l[ae]|ul|al|bin|te[nr])$/u;
 
 /** The lines of the title page, without the end of another article above the title. */

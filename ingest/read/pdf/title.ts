@@ -61,11 +61,16 @@ function prominence({ text, lines }: TitleBlock, page: Page, stated: string): nu
         /^(?:vol\D{0,3})?\d/.test(letters(line.text).slice(own.length))) ||
         (/^journal ?homepage/i.test(line.text) && line.baseline > lines[0]!.baseline)),
   );
+  const isMasthead = page.lines.some(
+    ({ text, baseline, left }) =>
+      /^(?:Vol(?:ume|\.) ?\d|ISSN)/.test(text) && Math.abs(baseline - lines[0]!.baseline) < 6 && left > lines[0]!.right,
+  );
   const isLogo = words === 1 && (lines[0]!.baseline < 0.16 * page.height || text.includes(' '));
   const isByline = lines.length < 4 && namesIn(lines[0]!.text).filter(hasGivenName).length >= Math.max(1, words / 4);
   const isFormula = (text.match(/\p{L}/gu)?.length ?? 0) < 0.5 * text.length;
   const isProse = /^\p{Ll}+[ ,]|\.$/u.test(text);
-  const weight = isJournal || isLogo || isFormula ? 0.3 : isStated ? 1.6 : words < 3 || isByline || isProse ? 0.75 : 1;
+  const weight =
+    isJournal || isMasthead || isLogo || isFormula ? 0.3 : isStated ? 1.6 : words < 3 || isByline || isProse ? 0.75 : 1;
   return sizeOf(lines[0]!) * weight * (1 - (0.1 * lines[0]!.baseline) / page.height);
 }
 

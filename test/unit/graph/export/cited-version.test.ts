@@ -116,3 +116,12 @@ it('takes no names from one reference that capitalizes several words', () => {
   const references = [cited(2012, 'In OSDI, 2012.', 'Tides in Raft Clusters of the northern coastal harbors')];
   expect(versionOf([conference], { references }).print.properNames).toEqual([]);
 });
+
+it('does not export a whole reference as its title', () => {
+  const raw = 'Berg A, 2010, TIDE DATABASE';
+  const untitled = reference('x', 1, { raw, title: null, year: 2010, venue: 'TIDE DATABASE' });
+  expect(stubOf(raw, 2010, { ...untitled, authors: [{ name: 'A. Berg' }] })).toMatchObject({
+    title: '',
+    venue: 'TIDE DATABASE',
+  });
+});

@@ -226,3 +226,8 @@ it.each([
 it('takes no affiliation for a title', () => {
   expect(papersIn('- [Peter Berg (Department of Tides, Harbor School, USA)](https://example.org/berg)')).toEqual([]);
 });
+
+it('warns that reStructuredText is read as plain text', () => {
+  const { warnings } = readListText('Tides under ice\n', { name: 'README.rst' });
+  expect(warnings[0]).toMatch(/^README.rst was read as plain text.*Markdown/);
+});

@@ -116,6 +116,15 @@ it.each([
   expect(read(makePdf(pages)).paper.title).toBe(beacon.title);
 });
 
+it('does not take the name of a journal beside its volume for the title', () => {
+  const pages = paperPages(beacon);
+  pages[0].unshift(
+    { text: 'FORUM OF HARBOR LIFE', x: 60, y: 50, size: 24 },
+    { text: 'Volume 3', x: 480, y: 48, size: 9 },
+  );
+  expect(read(makePdf(pages)).paper.title).toBe(beacon.title);
+});
+
 it('reads the inverted names of a cover sheet', () => {
   expect(paperOf({ authors: 'Della Porta, Anna; Holm, E.' }).authors).toEqual(['Anna Della Porta', 'E. Holm']);
 });
