@@ -5,25 +5,17 @@
 import { labelsOf, type Paper, type StemmaAnswer, shorten } from '../../graph/index.ts';
 import {
   branchRanks,
-  branchStrength,
   type PlacedPaper,
-  paperWeight,
+  paperWeights,
   type StemmaRows,
   stemmaRows,
   textSpacing,
+  withStrengths,
 } from '../../graph/layout/stemma-rows.ts';
 
 export function drawTree(answer: StemmaAnswer, columns: number): string {
   const rows = placeRows(answer);
   return rows !== null && rows.width <= columns ? drawRows(answer, rows) : drawOutline(answer);
-}
-
-function weighed({ query, papers, citations }: StemmaAnswer) {
-  const strengths = new Map(citations.map((each) => [`${each.citing} ${each.cited}`, branchStrength(each)]));
-  return papers.map(({ paper, parent, listed }) => {
-    const link = query.direction === 'ancestors' ? `${parent} ${paper.id}` : `${paper.id} ${parent}`;
-    return { id: paper.id, parent, weight: paperWeight(paper, listed, strengths.get(link)) };
-  });
 }
 
 function placeRows(answer: StemmaAnswer): StemmaRows | null {
@@ -35,7 +27,7 @@ function placeRows(answer: StemmaAnswer): StemmaRows | null {
   const tree = {
     direction: query.direction,
     papers: shown.map(({ paper, parent }) => ({ id: paper.id, parent, year: paper.year })),
-    weights: new Map(weighed(answer).map(({ id, weight }) => [id, weight])),
+    weights: paperWeights(papers, withStrengths(answer)),
   };
   const widths = new Map([...labelsIn(shown)].map(([id, label]) => [id, label.length]));
   return stemmaRows(tree, widths, textSpacing);
@@ -118,7 +110,8 @@ class TextCanvas {
 /** Each paper under the one it hangs from, the heaviest branch first. */
 export function drawOutline(answer: StemmaAnswer): string {
   const { roots, papers } = answer;
-  const ranks = branchRanks(weighed(answer));
+  const weights = paperWeights(papers, withStrengths(answer));
+  const ranks = branchRanks(papers.map(({ paper: { id }, parent }) => ({ id, parent, weight: weights.get(id) })));
   const children = new Map<string | null, StemmaAnswer['papers'][number][]>();
   for (const each of papers) children.set(each.parent, [...(children.get(each.parent) ?? []), each]);
   for (const group of children.values())

@@ -18,7 +18,7 @@ import {
 } from './stemma-rows-axis.ts';
 import { RowSpace } from './stemma-rows-space.ts';
 
-export { branchRanks, branchStrength, paperWeight } from './branch-weight.ts';
+export { branchRanks, paperWeights, withStrengths } from './branch-weight.ts';
 export { type SidedPaper, type StemmaPaper, type StemmaSpacing, sharedAxis };
 
 export interface StemmaTree {
@@ -55,6 +55,9 @@ export interface StemmaRows {
 
 /** Widths in characters, for text. */
 export const textSpacing: StemmaSpacing = { year: 4, step: 3, gap: 2 };
+
+/** A row reads as the main line, so a much lighter child does not continue it. */
+const minLineShare = 0.2;
 
 interface Branch {
   readonly id: string;
@@ -106,7 +109,7 @@ export function rowsOnAxis(
     waiting.push({ branch, from: branch.x, below: -1 });
   }
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-    const line = lineOf(next.branch, gap);
+    const line = lineOf(next.branch, gap, weights === undefined ? 0 : minLineShare);
     const trunks = line.filter(({ children }, i) => children.some((child) => child !== line[i + 1]));
     const row = rows.take(next.below, next.from, line, trunks);
     for (const { id } of line) rowOf.set(id, row);
@@ -143,14 +146,19 @@ function checkTree(papers: readonly StemmaPaper[]): void {
   }
 }
 
-/** The branch and its continuation to the right: the heaviest child that leaves room for the label, and so on. */
-function lineOf(first: Branch, gap: number): Branch[] {
+/**
+ * The branch and its continuation to the right: the heaviest child that leaves room for the label, and so on.
+ * @param minShare of the weight of its heaviest sibling that the child must have
+ */
+function lineOf(first: Branch, gap: number, minShare: number): Branch[] {
   const line = [first];
   for (let at: Branch | undefined = first; at !== undefined; ) {
     const from: number = at.end + gap;
     let next: Branch | undefined;
+    const minWeight: number = minShare * Math.max(...at.children.map(({ weight }) => weight));
     for (const child of at.children) {
-      if (child.x >= from && (next === undefined || child.weight > next.weight)) next = child;
+      if (child.x >= from && child.weight >= minWeight && (next === undefined || child.weight > next.weight))
+        next = child;
     }
     if (next !== undefined) line.push(next);
     at = next;

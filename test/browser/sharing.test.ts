@@ -30,6 +30,14 @@ test('the field is saved as a picture and as a drawing with title, legend and so
   expect(pixels.readUInt32BE(16)).toBeGreaterThan(2000);
 });
 
+test('a saved tree and a saved path name their colors', async ({ page }) => {
+  for (const address of [`/?stemma=${paxos}`, '/?path=Lamport+clocks&to=Spanner']) {
+    await open(page, address);
+    await expect(page.locator('.legend-colors, .drawing-colors')).toContainText('Consensus, Byzantine faults');
+    expect(readFileSync(await saved(page, 'Drawing'), 'utf8')).toContain('>Consensus, Byzantine faults<');
+  }
+});
+
 test('one page holds the field of 300 papers in under 1 MB, and works from disk without a network', async ({
   page,
   context,

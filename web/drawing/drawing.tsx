@@ -1,6 +1,8 @@
 /** What the drawn pictures share: a stage that scrolls when it must, its legend, lines of text, marks that open papers. */
 import type { ComponentChildren } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { slotColor, slotCount } from '../layouts/cluster-slots.ts';
+import { clusterName } from '../state/belonging.ts';
 import { useExplorer } from '../state/context.ts';
 import { type Size, useSize } from './use-size.ts';
 import './drawing.css';
@@ -32,8 +34,33 @@ export function Drawing({ label, legend, draw }: DrawingProps) {
           </svg>
         )}
       </div>
-      <figcaption class="drawing-legend">{legend}</figcaption>
+      <figcaption class="drawing-legend">
+        <span>{legend}</span>
+        <ClusterColors stage={stage} />
+      </figcaption>
     </figure>
+  );
+}
+
+/** Names the clusters whose colors the drawing uses. */
+function ClusterColors({ stage }: { readonly stage: { readonly current: HTMLElement | null } }) {
+  const { clusters } = useExplorer();
+  const [used, setUsed] = useState('');
+  useEffect(() => {
+    setUsed([...stage.current!.querySelectorAll('[fill]')].map((shape) => shape.getAttribute('fill')).join());
+  });
+  return (
+    <span class="drawing-colors">
+      {clusters.value.slice(0, slotCount).map(
+        (cluster, slot) =>
+          used.includes(slotColor(slot)) && (
+            <span key={cluster.number} data-slot={slot}>
+              <i class="mark-sample" style={{ background: `var(${slotColor(slot)})` }} />
+              {clusterName(cluster)}
+            </span>
+          ),
+      )}
+    </span>
   );
 }
 

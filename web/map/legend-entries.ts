@@ -19,16 +19,17 @@ export function legendEntries({ looks, scene: { lines } }: MapModel): LegendEntr
   const entries: (LegendEntry | false)[] = [
     { mark: 'dot', words: 'Paper, larger the more it is cited' },
     all.some(({ isSystem }) => isSystem) && { mark: 'square', words: 'System that people run' },
-    all.some(({ isStub }) => isStub) && { mark: 'hollow', words: 'Known only from citations' },
     lines[0] !== undefined && { mark: 'line', words: lineMeanings[lines[0].kind] },
     all.some(({ isListed }) => isListed) && { mark: null, words: '★ On a reading list' },
+    all.some(({ isStub }) => isStub) && { mark: 'hollow', words: 'Known only from citations' },
   ];
   return entries.filter((entry) => entry !== false);
 }
 
 /** The clusters that have a paper in the picture, the most frequent first. Empty in the field, whose lanes name them. */
 export function colorEntries({ kind, looks, laneNames }: MapModel): LaneName[] {
-  if (kind === 'field') return [];
+  // Without clusters there is only the lane of all papers.
+  if (kind === 'field' || laneNames.size === 1) return [];
   const papersOf = (slot: number | null) => [...looks.values()].filter((look) => look.slot === slot).length;
   return [...laneNames.values()]
     .filter(({ slot }) => papersOf(slot) > 0)

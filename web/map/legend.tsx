@@ -26,7 +26,7 @@ export function Legend({ answer, model, view, below }: Props) {
         <Meaning model={model} />
       </p>
       <UndatedTray ids={model.scene.undated} looks={model.looks} />
-      <Drawn answer={answer} drawn={model.scene.nodes.length} />
+      <Drawn answer={answer} drawn={model.scene.nodes.length + model.scene.undated.length} />
       <Zoom view={view} below={isTree(model.kind) ? below : 0} />
     </footer>
   );
@@ -77,14 +77,14 @@ function Colors({ model }: Pick<Props, 'model'>) {
   );
 }
 
-function Drawn({ answer: { truncated, more }, drawn }: Pick<Props, 'answer'> & { readonly drawn: number }) {
+function Drawn({ answer: { papers, truncated, more }, drawn }: Pick<Props, 'answer'> & { readonly drawn: number }) {
   const { actions } = useExplorer();
-  if (truncated === null) return null;
-  const { shown, total } = truncated;
+  if (truncated === null && drawn >= papers.length) return null;
+  const { shown, total, rule } = truncated ?? { shown: drawn, total: papers.length, rule: 'the most cited' };
   // A narrow stage has room for fewer.
   const count = Math.min(shown, drawn);
   return (
-    <span class="legend-drawn" title={`Drawn are ${truncated.rule}.`}>
+    <span class="legend-drawn" title={`Drawn are ${rule}.`}>
       {printNumber(count)} of {printNumber(total)} <span>papers </span>drawn{' '}
       {more !== null && (
         <button type="button" class="link-button" onClick={() => actions.ask(more.question)}>

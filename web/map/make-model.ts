@@ -1,6 +1,6 @@
 /** From the answer to what the map draws: labels, colors and sizes are chosen here, places by the layouts. */
 
-import { paperWeight } from '../../graph/layout/stemma-rows.ts';
+import { paperWeights } from '../../graph/layout/stemma-rows.ts';
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { labelsOf } from '../../graph/model/paper-label.ts';
 import { shorten } from '../../graph/model/shorten.ts';
@@ -104,7 +104,7 @@ function fieldScene(answer: Answer, looks: ReadonlyMap<string, NodeLook>, lanes:
     }),
   );
   const links = strongestLinks(answer.citations, (id) => laneOf.get(id));
-  const papers = fitting(answer.papers, room).map(({ paper }) => {
+  const papers = fitting(answer, room).map(({ paper }) => {
     return {
       id: paper.id,
       year: paper.year,
@@ -123,10 +123,14 @@ function fieldScene(answer: Answer, looks: ReadonlyMap<string, NodeLook>, lanes:
   };
 }
 
-/** On a narrow stage the most cited papers alone: all would be dots without names. */
-function fitting(papers: Answer['papers'], { width, height }: StageSize): Answer['papers'] {
+/** On a narrow stage the highlighted and the most cited papers alone: all would be dots without names. */
+function fitting({ papers, highlighted }: Answer, { width, height }: StageSize): Answer['papers'] {
   if (width >= outlineBelow) return papers;
-  const ranked = [...papers].sort((a, b) => citationsWorldwide(b.paper) - citationsWorldwide(a.paper));
+  const isHighlighted = ({ id }: Paper) => Number(highlighted?.has(id) === true);
+  const ranked = [...papers].sort(
+    (a, b) =>
+      isHighlighted(b.paper) - isHighlighted(a.paper) || citationsWorldwide(b.paper) - citationsWorldwide(a.paper),
+  );
   return ranked.slice(0, Math.round((width * height) / areaOfPaper));
 }
 
@@ -138,17 +142,16 @@ function treeScene(
 ): Scene {
   const measure = measureIn(fontOf(treeFontSize, true));
   const rootYear = answer.papers.find(({ side }) => side === 'root')?.paper.year ?? null;
-  const strengths = new Map(answer.citations.map(({ citing, cited, strength }) => [`${citing} ${cited}`, strength]));
-  const inputs = answer.papers.map(({ paper, side, parent, isSystem, listed }): StemmaInput => {
+  const weights = paperWeights(answer.papers, answer.citations);
+  const inputs = answer.papers.map(({ paper, side, parent, isSystem }): StemmaInput => {
     const { label, suffix, importance } = looks.get(paper.id)!;
-    const strength = strengths.get(side === 'older' ? `${parent} ${paper.id}` : `${paper.id} ${parent}`);
     return {
       id: paper.id,
       // Some systems took an idea up years after they began.
       year: isSystem === true && isBefore(paper.year, rootYear) ? rootYear : paper.year,
       side: side === 'newer' || side === 'older' ? side : 'root',
       parent,
-      weight: paperWeight(paper, listed === true, strength || 1),
+      weight: weights.get(paper.id)!,
       citations: isSystem === true ? Math.max(importance, leastOfSystem) : importance,
       labelWidth: measure(suffix === '' ? label : `${label} ${suffix}`) + 2,
     };

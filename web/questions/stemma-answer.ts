@@ -1,5 +1,5 @@
 /** From the server's family trees to the one picture that map and list draw. */
-import { branchStrength } from '../../graph/layout/stemma-rows.ts';
+import { withStrengths } from '../../graph/layout/stemma-rows.ts';
 import type { Paper, StemmaAnswer } from '../api/client.ts';
 import type { Answer, AnswerCitation, AnswerPaper } from '../state/answer.ts';
 import { joinedTrees } from './joined-trees.ts';
@@ -18,7 +18,7 @@ export function stemmaAnswer(answers: readonly StemmaAnswer[], key: string): Omi
       .filter(({ paper }) => !roots.has(paper.id))
       .map((each): AnswerPaper => ({ ...rootAt, ...each, side }));
   });
-  const citations = distinctCitations(answers.flatMap((answer) => answer.citations));
+  const citations = distinctCitations(answers);
   return {
     kind: 'stemma',
     key,
@@ -36,11 +36,15 @@ function passingIn(answers: readonly StemmaAnswer[], direction: StemmaAnswer['qu
   return answers.find(({ query }) => query.direction === direction)?.inPassing ?? 0;
 }
 
-function distinctCitations(citations: StemmaAnswer['citations']): AnswerCitation[] {
-  const byKey = new Map(citations.map((citation) => [`${citation.citing}\n${citation.cited}`, citation]));
-  return [...byKey.values()].map(({ citing, cited, quote, ...evidence }) => {
-    return { citing, cited, ...(quote && { quote }), strength: branchStrength(evidence) };
-  });
+/** A citation that is in both trees keeps its greater strength. */
+function distinctCitations(answers: readonly StemmaAnswer[]): AnswerCitation[] {
+  const byKey = new Map<string, AnswerCitation>();
+  for (const { citing, cited, quote, strength } of answers.flatMap(withStrengths)) {
+    const key = `${citing}\n${cited}`;
+    if (strength > (byKey.get(key)?.strength ?? 0))
+      byKey.set(key, { citing, cited, ...(quote && { quote }), strength });
+  }
+  return [...byKey.values()];
 }
 
 function sumOfCuts(answers: readonly StemmaAnswer[]): Answer['truncated'] {

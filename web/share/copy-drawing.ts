@@ -1,4 +1,5 @@
 /** A picture that the page draws as SVG, as one that needs no style sheet: what its classes say stands in its attributes. */
+import type { LaneName } from '../map/map-model.ts';
 import type { Framed } from './draw-picture.ts';
 import { Markup, readable } from './markup.ts';
 
@@ -17,9 +18,10 @@ const styles = [
   'text-anchor',
 ] as const;
 
-/** @param legend the words under the picture */
 export interface CopiedDrawing extends Framed {
+  /** The words under the picture. */
   readonly legend: string;
+  readonly clusters: readonly LaneName[];
 }
 
 /** The drawing on the stage; null while there is none. */
@@ -37,6 +39,9 @@ export function copyDrawing(): CopiedDrawing | null {
     width: svg.width.baseVal.value,
     height: svg.height.baseVal.value,
     content: new Markup(readable(new XMLSerializer().serializeToString(copy))),
-    legend: svg.closest('.drawing')?.querySelector('figcaption')?.textContent ?? '',
+    legend: document.querySelector('.drawing-legend > span')?.textContent ?? '',
+    clusters: [...document.querySelectorAll<HTMLElement>('.drawing-colors > span')].map(({ dataset, textContent }) => {
+      return { slot: Number(dataset.slot), name: textContent };
+    }),
   };
 }

@@ -12,7 +12,7 @@ import { axisHeight, bandOpacity, markedYears } from '../map/ground-layers.ts';
 import { fieldFontSize, fontFamily, labelAnchors, treeFontSize } from '../map/labels-layer.ts';
 import { colorEntries, legendEntries } from '../map/legend-entries.ts';
 import { edgeOpacity, fieldLineOpacity } from '../map/lines-layer.ts';
-import type { MapModel } from '../map/map-model.ts';
+import type { LaneName, MapModel } from '../map/map-model.ts';
 import { element, type Markup } from './markup.ts';
 
 export interface PictureText {
@@ -227,8 +227,15 @@ function drawFoot(
   return lines;
 }
 
+function dot(attributes: Parameters<typeof element>[1]): Markup {
+  return element('circle', { cx: 14, cy: -4, r: 4, ...attributes });
+}
+
+export function colorLegend(clusters: readonly LaneName[], colors: MapColors): LegendPart[] {
+  return clusters.map(({ slot, name }) => ({ mark: dot({ fill: colorOfSlot(colors, slot) }), words: name }));
+}
+
 function legendOf(model: MapModel, colors: MapColors): LegendPart[] {
-  const dot = (attributes: Parameters<typeof element>[1]) => element('circle', { cx: 14, cy: -4, r: 4, ...attributes });
   const marks = {
     dot: dot({ fill: colors.muted }),
     square: element('rect', { x: 10, y: -8, width: 8, height: 8, rx: 1, fill: colors.muted }),
@@ -236,7 +243,7 @@ function legendOf(model: MapModel, colors: MapColors): LegendPart[] {
     line: element('path', { d: 'M2 -4H22', stroke: colors.muted, 'stroke-width': 1.4 }),
   };
   return [
-    ...colorEntries(model).map(({ slot, name }) => ({ mark: dot({ fill: colorOfSlot(colors, slot) }), words: name })),
+    ...colorLegend(colorEntries(model), colors),
     ...legendEntries(model).map(({ mark, words }) => ({ mark: mark === null ? null : marks[mark], words })),
   ];
 }

@@ -11,7 +11,7 @@ import type { Answer } from '../state/answer.ts';
 import { clusterOfPapers } from '../state/belonging.ts';
 import { measureOnCanvas } from './canvas-measure.ts';
 import { copyDrawing } from './copy-drawing.ts';
-import { drawPicture, framed } from './draw-picture.ts';
+import { colorLegend, drawPicture, framed } from './draw-picture.ts';
 import { fileContents } from './file-contents.ts';
 
 export interface SharedPicture {
@@ -47,7 +47,12 @@ export async function saveShared(format: SharedFormat, picture: SharedPicture, a
           words,
           drawing,
         )
-      : framed(copied, [{ mark: null, words: copied.legend }], words, drawing);
+      : framed(
+          copied,
+          [...colorLegend(copied.clusters, drawing.colors), { mark: null, words: copied.legend }],
+          words,
+          drawing,
+        );
   saveFile(
     name,
     format === 'svg' ? svg.text : await pixelsOf(svg.text),

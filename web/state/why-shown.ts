@@ -30,7 +30,9 @@ export function quotedBranch(
 
 /** `whyShown` under the paper's own name: "extends PNUTS: …", "Dynamo extends it: …". */
 export function whyListed({ papers }: Pick<Answer, 'papers'>, { parent, side, why }: AnswerPaper): string | null {
-  const above = papers.find(({ paper }) => paper.id === parent)?.paper;
-  if (why === null || above === undefined || !older.test(why)) return why;
-  return side === 'older' ? `${labelOf(above)} ${why}` : why.replace(older, (_, verb: string) => verb + labelOf(above));
+  const above = papers.find(({ paper }) => paper.id === parent);
+  if (why === null || above === undefined) return why;
+  const name = labelOf(above.paper);
+  if (!older.test(why)) return above.side === 'root' ? why : `shown under ${name}: ${why}`;
+  return side === 'older' ? `${name} ${why}` : why.replace(older, (_, verb: string) => verb + name);
 }

@@ -118,6 +118,18 @@ describe('a family tree in text', () => {
     }
   });
 
+  it('without evidence puts a paper that is near its parent before a better-known branch that is not', () => {
+    const tree = answer(paxos, [
+      { paper: simple, parent: 'paxos' },
+      { paper: { ...raft, counts: { references: 0, citations: 3 } }, parent: 'chubby' },
+      { paper: chubby, parent: 'paxos' },
+    ]);
+    const papers = tree.papers.map((each) => ({ ...each, nearness: each.paper === chubby ? -0.1 : 0.3 }));
+    const citations = papers.map(({ paper: { id }, parent }) => ({ citing: id, cited: parent!, sources: [] }));
+    expect(drawOutline(tree).split('\n')[1]).toContain('Chubby');
+    expect(drawOutline({ ...tree, papers, citations }).split('\n')[1]).toContain('Paxos Made Simple');
+  });
+
   it('no label hides another, whatever the tree', () => {
     const tree = fc.array(fc.record({ parent: fc.nat(), after: fc.nat(6), length: fc.integer({ min: 1, max: 12 }) }), {
       maxLength: 25,

@@ -36,8 +36,7 @@ export function PathPicture({ question, answer }: Shown<PathQuestion, PathsAnswe
   );
 }
 
-const waysLegend =
-  'Older on the left. Under each line: what the newer paper took from the older one. Dots have the color of their subject.';
+const waysLegend = 'Older on the left. Under each line: what the newer paper took from the older one.';
 const nearLegend = ' Between them: papers that cite both, or that both cite.';
 
 /** Chains with one paper in the middle that both have to do with. */

@@ -151,6 +151,8 @@ describe('words about an answer', () => {
       'root extends it: with logs',
       '3 references are shared',
     ]);
+    const deeper = item('deeper', 'near', { why: 'the titles are alike' });
+    expect(whyListed(answer([...papers, deeper]), deeper)).toBe('shown under near: the titles are alike');
   });
 
   it('name each address of the text once, and none that an identifier leads to or that is no web address', () => {
