@@ -1,5 +1,5 @@
 /**
- * The nine journeys on a real Neo4j: the page cannot tell which store it stands on. Needs what `test/support/neo4j/fetch.sh` needs
+ * The journeys on a real Neo4j: the page cannot tell which store it stands on. Needs what `test/support/neo4j/fetch.sh` needs
  * (Java and Maven, or jars that were fetched before); without, it is skipped and says why, but never in CI.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Neo4jServer, startNeo4j } from '../support/neo4j-server.ts';
 import { runCli } from '../support/run-cli.ts';
+import { demo, journeys } from './journeys.ts';
 import { type Served, serve } from './served.ts';
 import { expect, test } from './support.ts';
 import { walkJourneys } from './walk-journeys.ts';
@@ -55,5 +56,10 @@ test.describe('on Neo4j', () => {
     expect(stats.store).toContain('neo4j');
   });
 
-  walkJourneys(() => served!.url, ['mouse']);
+  walkJourneys(
+    journeys.filter(({ needsCopy }) => !needsCopy),
+    demo,
+    'mouse',
+    () => served!.url,
+  );
 });
