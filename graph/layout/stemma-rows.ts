@@ -65,6 +65,10 @@ interface Branch {
   readonly end: number;
   readonly children: Branch[];
   size: number;
+  /** Its papers without children: it takes at least so many rows. */
+  leaves: number;
+  /** Where its last label ends. */
+  reach: number;
   /** Of all its papers. */
   weight: number;
 }
@@ -116,7 +120,7 @@ export function rowsOnAxis(
     // What is pushed last is placed first: the children of the rightmost paper of the row.
     line.forEach((branch, i) => {
       const children = branch.children.filter((child) => child !== line[i + 1]);
-      for (const child of ranks === undefined ? children : lightestFirst(children, ranks)) {
+      for (const child of ranks === undefined ? children : inOrder(children, line[i + 1], ranks, gap).reverse()) {
         waiting.push({ branch: child, from: branch.x, below: row });
       }
     });
@@ -124,8 +128,27 @@ export function rowsOnAxis(
   return rowOf;
 }
 
-function lightestFirst(children: readonly Branch[], ranks: ReadonlyMap<string, number>): Branch[] {
-  return [...children].sort((a, b) => ranks.get(a.id)! - ranks.get(b.id)! || b.x - a.x || (a.id < b.id ? 1 : -1));
+/**
+ * The heaviest first. Lighter ones move up into the empty rows left of a tall sibling, where they cost no room.
+ * @param first the sibling that continues the parent's row
+ */
+function inOrder(
+  children: readonly Branch[],
+  first: Branch | undefined,
+  ranks: ReadonlyMap<string, number>,
+  gap: number,
+): Branch[] {
+  const left = [...children].sort((a, b) => ranks.get(b.id)! - ranks.get(a.id)! || a.x - b.x || (a.id < b.id ? -1 : 1));
+  const ordered: Branch[] = [];
+  let [trunk, freeRows] = [first?.x ?? 0, (first?.leaves ?? 0) - 1];
+  while (left.length > 0) {
+    const fitting =
+      freeRows > 0 ? left.findIndex(({ reach, leaves }) => reach + gap < trunk && leaves <= freeRows) : -1;
+    const next = left.splice(Math.max(0, fitting), 1)[0]!;
+    [trunk, freeRows] = fitting < 0 ? [next.x, next.leaves - 1] : [trunk, freeRows - next.leaves];
+    ordered.push(next);
+  }
+  return ordered;
 }
 
 function checkTree(papers: readonly StemmaPaper[]): void {
@@ -196,7 +219,8 @@ function branches(
   const byId = new Map<string, Branch>();
   for (const { id } of papers) {
     const x = xOf.get(id)!;
-    byId.set(id, { id, x, end: x + (labelWidths.get(id) ?? 0), children: [], size: 1, weight: weights?.get(id) ?? 1 });
+    const end = x + (labelWidths.get(id) ?? 0);
+    byId.set(id, { id, x, end, reach: end, children: [], size: 1, leaves: 0, weight: weights?.get(id) ?? 1 });
   }
   const roots: Branch[] = [];
   for (const { id, parent } of [...papers].sort((a, b) => (a.id < b.id ? -1 : 1))) {
@@ -211,7 +235,10 @@ function branches(
     for (const child of branch.children) {
       branch.size += child.size;
       branch.weight += child.weight;
+      branch.leaves += child.leaves;
+      branch.reach = Math.max(branch.reach, child.reach);
     }
+    branch.leaves ||= 1;
     branch.children.sort((a, b) => a.x - b.x || a.size - b.size || (a.id < b.id ? -1 : 1));
   }
   return roots;

@@ -224,4 +224,31 @@ describe('rowsOnAxis with weights', () => {
     const rows = rowsOnAxis(papers, xOf, widths, 5, weights);
     expect(heirs.map(({ id }) => rows.get(id))).toEqual(heirs.map((_, at) => (7 * at) % 40));
   });
+
+  /** Each paper as id, parent, x and weight; labels are 30 wide. */
+  const rowsOf = (...given: (readonly [string, string | null, number, number])[]) => {
+    const column = (at: 2 | 3) => new Map(given.map((each) => [each[0], each[at]]));
+    const tree = given.map(([id, parent]) => ({ id, parent, year: 2000 }));
+    return Object.fromEntries(rowsOnAxis(tree, column(2), new Map(given.map(([id]) => [id, 30])), 5, column(3)));
+  };
+
+  it('leaves the row of a parent empty rather than give it to a much lighter child', () => {
+    expect(rowsOf(['root', null, 0, 1], ['heavy', 'root', 10, 50], ['light', 'root', 100, 1])).toEqual({
+      root: 0,
+      heavy: 1,
+      light: 2,
+    });
+  });
+
+  it('moves a light branch into the empty rows left of a tall one', () => {
+    const heirs = ['a', 'b', 'c'].map((id) => [id, 'tall', 200, 20] as const);
+    const rows = rowsOf(
+      ['root', null, 0, 1],
+      ['tall', 'root', 100, 50],
+      ...heirs,
+      ['late', 'root', 300, 9],
+      ['early', 'root', 20, 1],
+    );
+    expect(rows).toMatchObject({ tall: 0, early: 1, late: 3 });
+  });
 });
