@@ -18,7 +18,6 @@ walkOnCopies(
   {
     name: 'ptsd',
     ...{ root, goal, ends: [root, heir], pathSays: /Straight/ },
-    cluster: { name: /^World Trade Center/, has: root.id, minPapers: 20 },
     minDescendants: 3,
     list: 'PTSD trajectories',
     lines:

@@ -17,7 +17,6 @@ export interface Field {
   readonly goal: NamedPaper;
   readonly ends: readonly [NamedPaper, NamedPaper];
   readonly pathSays: string | RegExp;
-  readonly cluster: { readonly name: RegExp; readonly has: string; readonly minPapers: number };
   /** The title of a reading list with an unclear line. */
   readonly list: string;
   /** Two titles that the graph has. */
@@ -35,7 +34,6 @@ export const demo: Field = {
     { id: 'doi:10.1145/2491245', typed: 'spanner', label: 'Spanner' },
   ],
   pathSays: 'Spanner does not cite Lamport clocks itself.',
-  cluster: { name: /^Consensus/, has: paxos, minPapers: 60 },
   list: 'Distributed systems',
   lines: 'Paxos Made Simple\nThe Chubby lock service for loosely-coupled distributed systems\n',
   story: 'How did consensus develop?',
@@ -62,7 +60,7 @@ export interface Journey {
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
 const heading = (page: Page, name: string | RegExp) => column(page).getByRole('heading', { name });
-const clusterButton = (page: Page, { cluster }: Field) => column(page).getByRole('button', { name: cluster.name });
+const largestCluster = (page: Page) => column(page).locator('button.subject').first();
 
 async function openTree(hand: Hand, page: Page, { root }: Field): Promise<void> {
   await hand.find(root);
@@ -106,19 +104,21 @@ export const journeys: readonly Journey[] = [
   },
   {
     name: 'the clusters, and all papers of one',
-    walk: (hand, page, field) => hand.choose(clusterButton(page, field)),
-    async arrive(page, { cluster }) {
-      await expect(heading(page, cluster.name)).toBeFocused();
-      await expect(row(page, cluster.has)).toBeVisible();
-      const shown = Number(/(\d+) papers\./.exec((await column(page).textContent())!)![1]);
-      expect(shown).toBeGreaterThan(cluster.minPapers);
+    walk: (hand, page) => hand.choose(largestCluster(page)),
+    async arrive(page) {
+      const { clusters } = await (await page.request.get(new URL('/api/clusters?stubs=true', page.url()).href)).json();
+      const [{ terms, keyPapers, recorded }] = clusters;
+      await expect(heading(page, terms[0])).toBeFocused();
+      await expect(rows(page).first()).toHaveAttribute('data-paper', keyPapers[0].id);
+      expect(recorded).toBeGreaterThan(60);
+      await expect(column(page)).toContainText(`${recorded} papers.`);
     },
   },
   {
     name: 'the BibTeX of a selection',
-    async walk(hand, page, field) {
-      await hand.choose(clusterButton(page, field));
-      await expect(heading(page, field.cluster.name)).toBeFocused();
+    async walk(hand, page) {
+      await hand.choose(largestCluster(page));
+      await expect(rows(page).first()).toBeVisible();
       for (const at of [0, 2]) await hand.select((await rows(page).nth(at).getAttribute('data-paper'))!);
       await hand.choose(tray(page).getByRole('button', { name: 'BibTeX', exact: true }));
     },

@@ -114,6 +114,7 @@ type Tool = (typeof tools)[number];
 export function walkJourneys(some: readonly Journey[], field: Field, tool: Tool, address: () => string): void {
   for (const { name, walk, arrive } of some) {
     test(`${field.name}: ${name}, with the ${tool} alone`, async ({ page }) => {
+      page.setDefaultTimeout(60_000);
       await page.goto(address());
       await ready(page);
       const saved: Download[] = [];

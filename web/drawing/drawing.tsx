@@ -24,6 +24,7 @@ interface DrawingProps {
 export function Drawing({ label, legend, draw }: DrawingProps) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
+  const colors = useClusterColors(stage);
   const drawn = size.value === null ? null : draw(size.value);
   return (
     <figure class="drawing" data-ready={drawn !== null}>
@@ -36,14 +37,14 @@ export function Drawing({ label, legend, draw }: DrawingProps) {
       </div>
       <figcaption class="drawing-legend">
         <span>{legend}</span>
-        <ClusterColors stage={stage} />
+        {colors}
       </figcaption>
     </figure>
   );
 }
 
 /** Names the clusters whose colors the drawing uses. */
-function ClusterColors({ stage }: { readonly stage: { readonly current: HTMLElement | null } }) {
+function useClusterColors(stage: { readonly current: HTMLElement | null }) {
   const { clusters } = useExplorer();
   const [used, setUsed] = useState('');
   useEffect(() => {
