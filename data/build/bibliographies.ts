@@ -56,7 +56,7 @@ export function buildBibliographies(
   facts: FieldFacts = noFacts,
 ): PaperLine[] {
   const works = new Map<string, SourcePaper[]>();
-  for (const paper of sources) {
+  for (const paper of withAccents(sources)) {
     const work = workOf(paper);
     works.set(work, [...(works.get(work) ?? []), paper]);
   }
@@ -73,6 +73,14 @@ export function buildBibliographies(
 /** JSON Lines: one paper or system a line, keys in a fixed order, LF. */
 export function toJsonLines(lines: readonly object[]): string {
   return lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+}
+
+/** Restores the accents of an author whom another paper prints with them. */
+function withAccents(papers: readonly SourcePaper[]): SourcePaper[] {
+  const bare = (name: string) => name.normalize('NFD').replace(/\p{M}/gu, '');
+  const accented = unique(papers.flatMap(({ authors }) => authors)).filter((name) => bare(name) !== name);
+  const spellings = new Map(accented.map((name) => [bare(name), name]));
+  return papers.map((paper) => ({ ...paper, authors: paper.authors.map((name) => spellings.get(name) ?? name) }));
 }
 
 /** Copies of one paper in two collections: same title, first author and year. */

@@ -40,6 +40,11 @@ function build(papers: readonly SourcePaper[], paperNames: Record<string, PaperN
 }
 
 describe('building the bibliographies', () => {
+  it('restores the accents that another paper gives an author', () => {
+    const other = { ...harp, key: 'other', title: 'Another Paper', authors: ['Bárbara Liskov'] };
+    expect(build([harp, other])[0]?.authors).toEqual(['Bárbara Liskov', 'Sanjay Ghemawat']);
+  });
+
   it('merges two copies of a paper and keeps the fuller list, both origins and the identifier', () => {
     const [merged, ...rest] = build([harpAgain, harp]);
     expect(rest).toEqual([]);
