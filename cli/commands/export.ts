@@ -1,5 +1,6 @@
 /** `stemma export`: papers for reference managers, spreadsheets and graph tools, on standard output or into a file. */
 
+import { setFlagsFromString } from 'node:v8';
 import { printable } from '../../app/printable.ts';
 import type { Overrides } from '../../app/session.ts';
 import { bibtexWarnings, transliterated } from '../../graph/export/bibtex-report.ts';
@@ -31,6 +32,8 @@ export async function exportCommand(options: ExportCommandOptions): Promise<void
     throw new StemmaError('wrong-use', '--append and --transliterate need the format bibtex or biblatex.');
   if (append !== undefined && output !== undefined)
     throw new StemmaError('wrong-use', '--append and --output cannot be combined.');
+  // A bibliography is parsed again for its export, and V8 would keep four times the live data in garbage.
+  setFlagsFromString('--heap-growing-percent=60');
   const messages: string[] = [];
   const warn = (message: string) => messages.push(message);
   const checked = (bibtex: string) => {
@@ -47,7 +50,7 @@ export async function exportCommand(options: ExportCommandOptions): Promise<void
       const text = await exportSelection(engine, selection, format, undefined, warn);
       return write(isBibtex ? checked(text) : text, output);
     }
-    const papers = (await selectedEntries(engine, selection, { warn })).listed.map(({ paper }) => paper);
+    const papers = (await selectedEntries(engine, selection, { warn })).map(({ paper }) => paper);
     messages.unshift(...(await appendBibtex(engine, append, papers, (added) => checked(exportPapers(added, format)))));
   });
   for (const message of messages) process.stderr.write(printable(`${message}\n`));

@@ -62,9 +62,16 @@ function namedBy(items: ListAnswer['items'], stored: ReadonlyMap<string, StoredP
 }
 
 /** The text of a bibliography, with a DOI or else an arXiv id put into each entry that has neither. */
-export function completedText(bibliography: Bibliography, listed: readonly Listed[]): string {
+export async function completedText(engine: Engine, list: ListAnswer, bibliography: Bibliography): Promise<string> {
+  const references = bibliography.references.filter(
+    ({ record }) => (record.identifiers.doi ?? record.identifiers.arxiv) === undefined,
+  );
+  const lines = new Set(references.map(({ line }) => line));
+  const keys = new Set(references.flatMap(({ entries }) => entries));
+  const items = list.items.filter(({ line, key }) => lines.has(line) || keys.has(key));
+  const listed = await listedEntries(engine, { ...list, items }, { ...bibliography, references });
   const found = listed.flatMap(({ own, paper }) => {
-    if (own === undefined || (own.record.identifiers.doi ?? own.record.identifiers.arxiv) !== undefined) return [];
+    if (own === undefined) return [];
     const { doi, arxiv } = paper.identifiers;
     const identifiers = doi !== undefined ? { doi } : arxiv !== undefined ? { arxiv } : null;
     return identifiers === null ? [] : [[own, identifiers] as const];

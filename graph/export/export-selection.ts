@@ -55,12 +55,11 @@ export async function exportSelection(
     return exportPapers(papers, format, { title, citations });
   }
   const warnings: string[] = [];
-  const { listed, own } = await selectedEntries(engine, selection, {
-    signal,
-    warn: (message) => warnings.push(message),
-  });
   const family = format === 'biblatex' ? 'bibtex' : format;
-  if (own?.format === family) return completedText(own, listed);
+  const own = ownOf(engine, selection);
+  if ('list' in selection && own?.format === family)
+    return completedText(engine, await engine.list(selection.list), own);
+  const listed = await selectedEntries(engine, selection, { signal, warn: (message) => warnings.push(message) }, own);
   for (const message of warnings) warn?.(message);
   const collections = new Map(listed.map(({ paper, items }) => [paper.id, items.map(({ section }) => section)]));
   const text = exportPapers(
@@ -71,25 +70,31 @@ export async function exportSelection(
   return family === 'bibtex' ? text + warnings.map((message) => `\n% ${message}\n`).join('') : text;
 }
 
-/** The entries of a bibliography of these papers, and the user's own bibliography if that is what is selected. */
+/** The user's own bibliography, if that is what is selected. */
+function ownOf(engine: Engine, selection: Selection): Bibliography | null {
+  return 'list' in selection ? engine.bibliography(selection.list) : null;
+}
+
+/** The entries of a bibliography of these papers. */
 export async function selectedEntries(
   engine: Engine,
   selection: Selection,
   options: SelectOptions,
-): Promise<{ readonly listed: readonly Listed[]; readonly own: Bibliography | null }> {
+  own = ownOf(engine, selection),
+): Promise<Listed[]> {
   if ('list' in selection) {
-    const [list, own] = [await engine.list(selection.list), engine.bibliography(selection.list)];
+    const list = await engine.list(selection.list);
     const listed = await listedEntries(engine, list, own);
     const exported = new Set(listed.flatMap(({ items }) => items));
     warnOfOpenLines(
       list.items.filter((item) => !exported.has(item)),
       options,
     );
-    return { listed, own };
+    return listed;
   }
   const ids = 'all' in selection ? null : (await selectedPapers(engine, selection, { ...options, isGraph: false })).ids;
   const papers = await (ids === null ? allEntries(engine) : entriesOf(engine, ids, options.signal));
-  return { listed: papers.map((paper) => ({ paper, own: undefined, items: [] })), own: null };
+  return papers.map((paper) => ({ paper, own: undefined, items: [] }));
 }
 
 function warnOfOpenLines(items: ListAnswer['items'], { warn }: SelectOptions): void {

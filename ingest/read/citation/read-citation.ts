@@ -38,20 +38,23 @@ const mostEnds = 60;
 /** Characters; behind these stands no citation any more, and patterns take longer than in proportion. */
 const longestCitation = 5000;
 
-export function readCitation(raw: string): ReadCitation {
+/** @param options.firstOnly skips the other readings where the first is certain, which halves the time */
+export function readCitation(raw: string, { firstOnly = false } = {}): ReadCitation {
   const { text, identifiers, urls } = cleanCitation(raw.slice(0, longestCitation));
-  const readings = text === '' ? [nothing] : readingsOf(text);
+  const readings = text === '' ? [nothing] : readingsOf(text, firstOnly);
   return { readings: distinct(readings), identifiers, urls, text };
 }
 
 const nothing: CitationReading = { title: '', authors: [], year: null, venue: null, certainty: 'guess' };
 
-function readingsOf(text: string): CitationReading[] {
+function readingsOf(text: string, firstOnly: boolean): CitationReading[] {
   const names = withByline(text, readNames(text));
   const marked = markedTitle(text, names);
   if (marked !== null) return [marked];
   const known = names !== null && names.evidence > 0 && isFollowedByTitle(text, names) ? names : null;
   const people = known === null ? null : withGroup(text, withoutJournal(text, known));
+  if (firstOnly && people !== null && people.evidence >= 2)
+    return [withoutTitle(text, people) ?? withNamesFirst(text, people)];
   const behind = namesBehindTitle(text);
   const first =
     people === null ? [] : [withoutTitle(text, people), withNamesFirst(text, people)].filter((each) => each !== null);

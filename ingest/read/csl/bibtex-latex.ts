@@ -69,6 +69,7 @@ export function strippedLatex(value: string): string {
 
 /** Addresses and identifiers are not LaTeX, but people escape them as if they were. */
 export function verbatim(value: string): string {
+  if (!/[\\{}]/.test(value)) return value.trim();
   return value
     .replace(/\\url\s*\{([^{}]*)\}/g, ' $1 ')
     .replace(/\\href\s*\{([^{}]*)\}/g, ' $1 ')

@@ -72,7 +72,7 @@ function readEntries(entries: readonly Entry[], joiner: LineJoiner): PdfReferenc
   return entries.map(({ texts, lines }) => {
     // A rule in place of the authors repeats those of the entry before.
     const raw = plain(joiner.join(texts)).replace(/^(?:[—–_-]{2,}|—|(?=, ))/, () => previous.join(' and '));
-    const { readings, identifiers, urls } = readCitation(raw);
+    const { readings, identifiers, urls } = readCitation(raw, { firstOnly: true });
     const { title, authors, year, venue } = readings[0]!;
     previous = authors;
     // A bare URL is the only name that its web page has.

@@ -48,7 +48,9 @@ it.each([
   ['IPCC, 2014: «Climate Change 2014: Synthesis Report». IPCC, Geneva.', 'IPCC', 2014],
   ['«The future of small farms». (2004). Rural Studies, 3(1), 1-9.', undefined, 2004],
 ])('reads %s', (marked, firstAuthor, year) => {
-  const [reading] = readCitation(marked.replace(/[«»]/g, '')).readings;
+  const text = marked.replace(/[«»]/g, '');
+  const [reading] = readCitation(text).readings;
+  expect(readCitation(text, { firstOnly: true }).readings[0]).toEqual(reading);
   expect([reading.title, reading.authors[0], reading.year]).toEqual([/«(.*)»/.exec(marked)[1], firstAuthor, year]);
 });
 
