@@ -57,7 +57,7 @@ async function main(): Promise<number> {
   for (const name of missing) {
     console.error(`${join(folder, name)}[.gz] is missing: ${files[name]}.`);
   }
-  const rows = [...onGraph(folder), ...(await onField(folder))];
+  const rows = [...(await onGraph(folder)), ...(await onField(folder))];
   if (rows.length === 0) {
     console.error('There is nothing to measure on.');
     return 2;
@@ -75,7 +75,7 @@ function readOptions() {
   }
 }
 
-function onGraph(folder: string): Row[] {
+async function onGraph(folder: string): Promise<Row[]> {
   const surveys = readLines<Survey>(folder, 'surveys.jsonl');
   const sources = readLines<NamedSources>(folder, 'sources.jsonl');
   const papers = readPapers(folder);
@@ -84,7 +84,7 @@ function onGraph(folder: string): Row[] {
     const joined = joinByTitle(papers ?? [], sources);
     const ids = joined.papers.map(({ id }) => id);
     const found = findSources(toTitledGraph(joined.papers, 'off'), ids, joined.placed);
-    const planned = planSources(toTitledGraph(joined.papers, 'on'), ids, joined.placed);
+    const planned = await planSources(toTitledGraph(joined.papers, 'on'), ids, joined.placed);
     rows.push(
       row(
         'Which paper does this one come from?',

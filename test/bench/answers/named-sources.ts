@@ -1,11 +1,12 @@
 /** Papers whose readers named the papers they come from (`sources`), put into the graph around the surveys by their titles. */
 
-import { collectedFacts, toFacts } from '../../../graph/engine/memory/load-facts.ts';
+import { toFacts } from '../../../graph/engine/memory/load-facts.ts';
 import { Descent } from '../../../graph/lineage/descent/descent.ts';
 import { beforePaper, papersBeforeGoal } from '../../../graph/lineage/study/study-choice.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { PlainPaper, TitledGraph } from './benchmark-graph.ts';
 import { mean } from './figures.ts';
+import { knownPapers } from './known-papers.ts';
 
 export interface NamedSources {
   readonly id: string;
@@ -80,13 +81,13 @@ export function findSources(
 }
 
 /** Returns the share of all named sources that are in their paper's plan; one that is not printed counts as missed. */
-export function planSources(
+export async function planSources(
   { graph, titles, words, numberOf }: TitledGraph,
   ids: readonly string[],
   placed: readonly PlacedSources[],
-): number {
+): Promise<number> {
   const isReadable = Uint8Array.from(titles, (title) => Number(title !== null));
-  const facts = { ...toFacts(graph, collectedFacts(graph, [], [])), titles: words, isReadable };
+  const facts = { ...toFacts(graph, await knownPapers(graph, [], [])), titles: words, isReadable };
   const found = placed.map(({ paper, references, isSource }) => {
     const plan = beforePaper(graph, facts, numberOf.get(ids[paper]!)!, { limit: papersBeforeGoal });
     const sources = new Set(references.filter((_, at) => isSource[at]).map((place) => numberOf.get(ids[place]!)));

@@ -1,7 +1,7 @@
 /** Measures trees and plans of the bundled field against its model-labelled links of descent, with evidence withheld. */
 import { stemmaDefaults } from '../../../graph/answers/bounds.ts';
 import { readHeldGraph } from '../../../graph/engine/memory/held-graph.ts';
-import { collectedFacts, toFacts } from '../../../graph/engine/memory/load-facts.ts';
+import { toFacts } from '../../../graph/engine/memory/load-facts.ts';
 import type { LoadedGraph } from '../../../graph/engine/memory/loaded-graph.ts';
 import { stemmaOf } from '../../../graph/engine/queries/stemma.ts';
 import { planFor } from '../../../graph/engine/queries/study/plan.ts';
@@ -10,6 +10,7 @@ import { descentKinds } from '../../../graph/lineage/facts/citation-strength.ts'
 import type { Citation } from '../../../graph/model/citation.ts';
 import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import { mean } from './figures.ts';
+import { knownPapers } from './known-papers.ts';
 
 /** `metadata`: titles, authors and citations. `mentions`: also what a PDF gives. Neither has notes, short names or labels. */
 export type Evidence = 'metadata' | 'mentions';
@@ -60,7 +61,7 @@ async function withheldGraph(store: GraphStore, citations: readonly Citation[]):
   const { graph, version } = await readHeldGraph(store, await store.version());
   const papers = (await all(store.allPapers())).map(({ notes: _, ...paper }) => ({ ...paper, shortNames: [] }));
   const unlabelled = citations.map(({ how: _, ...citation }) => citation);
-  const known = collectedFacts(graph, papers, unlabelled);
+  const known = await knownPapers(graph, papers, unlabelled);
   const facts = toFacts(graph, known);
   const citationCount = (paper: number): number => timesCited(graph, paper);
   const names = async () => ({ ...known.names, notes: known.notes, ids: graph.ids, citationCount });
