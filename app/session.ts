@@ -1,8 +1,9 @@
 /** Opens what every command needs: the configuration, and the store or engine that it names. */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { bundledQuestions, bundledSystems } from '../data/index.ts';
+import { bundledConcepts, bundledQuestions, bundledSystems } from '../data/index.ts';
 import {
+  type Concept,
   type Engine,
   type EngineOptions,
   type GraphStore,
@@ -160,6 +161,7 @@ export function openConfiguredEngine(
   const engine = openEngine({
     ...options,
     systems: readBundledSystems(),
+    concepts: readBundledConcepts(),
     topicQuestions: JSON.parse(readFileSync(bundledQuestions(), 'utf8')) as TopicQuestions,
     store: graph,
     ...(library === null ? {} : { library: viewOf(library) }),
@@ -186,6 +188,14 @@ export function warn(message: string): void {
 }
 
 export function readBundledSystems(): System[] {
-  const lines = readFileSync(bundledSystems(), 'utf8').trimEnd().split('\n');
-  return lines.map((line) => JSON.parse(line) as System);
+  return readJsonLines(bundledSystems());
+}
+
+export function readBundledConcepts(): Concept[] {
+  return readJsonLines(bundledConcepts());
+}
+
+function readJsonLines<T>(path: string): T[] {
+  const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
+  return lines.map((line) => JSON.parse(line) as T);
 }

@@ -22,6 +22,11 @@ export function bundledSystems(): string {
   return join(bundledFolder(), 'systems.jsonl');
 }
 
+/** Absolute path of the bundled concepts, JSON Lines of what `graph/model/concept.ts` describes. */
+export function bundledConcepts(): string {
+  return join(bundledFolder(), 'concepts.jsonl');
+}
+
 /** Absolute path of the questions that stages of a study plan answer, by topic: `{ topic: [first, second] }`. */
 export function bundledQuestions(): string {
   return join(bundledFolder(), 'topic-questions.json');

@@ -20,6 +20,7 @@ export type { Paper, PaperDetails } from './answers/paper.ts';
 export type { MainPathAnswer, PathsAnswer } from './answers/paths.ts';
 export type { Question, QuestionOf } from './answers/question.ts';
 export type { PrerequisitesAnswer, SimilarAnswer } from './answers/reading.ts';
+export type { Story } from './answers/story.ts';
 export type { Plan, Subject } from './answers/study.ts';
 export type { Answer, Answers } from './engine/answer-question.ts';
 export { answeredPapers, foundPapers } from './engine/answered-papers.ts';
@@ -49,6 +50,7 @@ export type { TopicQuestions } from './engine/queries/study/stage-titles.ts';
 export { planRows, weekAndHours } from './export/plan-rows.ts';
 export { type SearchPathMethod, searchPathMethods } from './lineage/main-path/search-path-count.ts';
 export type { Citation, LineageDirection, NeighbourDirection } from './model/citation.ts';
+export type { Concept } from './model/concept.ts';
 export { type ErrorCode, isStemmaError, StemmaError } from './model/errors.ts';
 export { fold, foldLetters, searchWords } from './model/folding.ts';
 export {

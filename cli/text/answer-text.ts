@@ -19,10 +19,12 @@ import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
 import { summaryInWords } from '../../graph/model/summary.ts';
 import { comparisonInWords } from './answers/compare.ts';
+import { withOpening } from './answers/opening.ts';
 import { mainPathInWords, pathsInWords } from './answers/path.ts';
 import { planInWords } from './answers/plan.ts';
 import { prerequisitesInWords } from './answers/prerequisites.ts';
 import { similarInWords } from './answers/similar.ts';
+import { storyInWords } from './answers/story.ts';
 import { systemInWords, systemsInWords } from './answers/systems.ts';
 import { topicsInWords } from './answers/topics.ts';
 import { type AnyAnswer, completenessNote, largeTopicNote, notFetchedNote } from './completeness-note.ts';
@@ -57,8 +59,9 @@ export const namedTexts: Texts<QuestionAnswers> = {
   plan: planInWords,
   path: pathsInWords,
   'main-path': mainPathInWords,
-  compare: comparisonInWords,
-  systems: systemsInWords,
+  story: (answer) => withOpening(answer, storyInWords(answer)),
+  compare: (answer) => withOpening(answer, comparisonInWords(answer)),
+  systems: (answer) => withOpening(answer, systemsInWords(answer)),
   authors: authorsInWords,
   topics: topicsInWords,
   similar: (answer, { limit, list }) => similarInWords(answer, limit, list),
@@ -72,7 +75,7 @@ const askedTexts: Texts<Answers> = {
   subjects: topicsInWords,
   paper: (answer, { limit, list }) => {
     if ('system' in answer) return systemInWords(answer);
-    return 'items' in answer ? papersInWords(answer.items, limit, list) : paperInWords(answer);
+    return withOpening(answer, 'items' in answer ? papersInWords(answer.items, limit, list) : paperInWords(answer));
   },
 };
 

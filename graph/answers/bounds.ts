@@ -41,3 +41,5 @@ function checkWhole(name: string, value: number, least: number, most: number): v
   if (Number.isInteger(value) && value >= least && value <= most) return;
   throw new StemmaError('bad-input', `${name} is ${value}; it must be a whole number from ${least} to ${most}.`);
 }
+
+export const storyDefaults = { limit: 12 } as const;

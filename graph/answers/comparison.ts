@@ -1,6 +1,7 @@
 /** Two subjects beside each other, the systems built on one, and the people behind it. */
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
+import { opening } from './opening.ts';
 import { completeness, paper, scopeIfAny } from './paper.ts';
 import { step } from './paths.ts';
 import { subject } from './study.ts';
@@ -45,6 +46,7 @@ export const comparison = z
   .strictObject({
     of: subject,
     and: subject,
+    opening,
     says: z.string().describe('What both are about, and on which more was built'),
     between: z.array(step).describe('What the newer papers of the two take from the older'),
     common: papers.describe('What both cite, the best known first'),
@@ -79,6 +81,7 @@ export type Comparison = Answer<typeof comparison>;
 export const systems = z
   .strictObject({
     of: subject,
+    opening,
     system: z
       .strictObject({ ...system.shape, from: z.array(z.strictObject({ ...origin.shape, name: z.string() })) })
       .nullable()

@@ -34,6 +34,7 @@ export const question = z
       of: subject.describe('Of a path the older end'),
       and: subject,
     }),
+    z.strictObject({ ask: z.literal('story'), of: subject }),
     z.strictObject({ ask: z.literal('subjects'), of: subject.exactOptional() }),
     z
       .strictObject({ ask: z.literal('paper'), of: subject, ...narrowing })

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
 import { entryKind } from './entry-parts.ts';
+import { opening } from './opening.ts';
 import { completeness, paper, scopeIfAny } from './paper.ts';
 
 export const subjectKinds = ['paper', 'topic', 'system', 'section', 'author'] as const;
@@ -16,6 +17,7 @@ export const subject = z
       .min(0)
       .exactOptional()
       .describe('How many papers carry a topic, when `papers` are only the most cited of them'),
+    concept: z.literal(true).exactOptional().describe('A concept of the demo: `papers` are all that stand for it'),
     system: z
       .string()
       .exactOptional()
@@ -44,6 +46,7 @@ export type Material = Answer<typeof material>;
 export const plan = z
   .strictObject({
     goal: subject,
+    opening,
     hours: z.number().describe('Of all that is planned'),
     stages: z
       .array(

@@ -10,6 +10,7 @@ import {
   prerequisitesDefaults,
   similarDefaults,
   stemmaDefaults,
+  storyDefaults,
 } from '../answers/bounds.ts';
 import { clusters } from '../answers/clusters.ts';
 import { authors, comparison, systems } from '../answers/comparison.ts';
@@ -26,7 +27,9 @@ import {
 } from '../answers/parameters.ts';
 import { mainPath, paths } from '../answers/paths.ts';
 import { prerequisites, similar } from '../answers/reading.ts';
+import { story } from '../answers/story.ts';
 import { plan, type Subject } from '../answers/study.ts';
+import { clusterSubject } from '../engine/names/cluster-subject.ts';
 import { typicalPaper } from '../engine/names/topic-papers.ts';
 import { searchPathMethods } from '../lineage/main-path/search-path-count.ts';
 import type { LineageDirection } from '../model/citation.ts';
@@ -174,6 +177,25 @@ const definitions = {
       `What is the main path${ends.map(({ text }, at) => ` ${at === 0 ? 'from' : 'to'} ${text}`).join('')}?`,
     http: '/api/main-path?routes=5',
     command: { arguments: ['from', 'to'], examples: ['--routes 3', '"Lamport clocks" Spanner'] },
+  }),
+  story: defineQuestion({
+    summary:
+      'How a topic, a cluster or the whole field developed, in about a dozen papers with the reason for each step',
+    parameters: {
+      of: subjectName.default('the whole field'),
+      cluster: subjectName.exactOptional().describe('In place of a subject: the name or number of a cluster'),
+      limit: wholeNumber(2, 40).default(storyDefaults.limit).describe('Papers at most'),
+    },
+    answer: story,
+    handle: async ({ of, cluster, limit }, { engine, subject, signal }) =>
+      engine.story(
+        { of: await (cluster === undefined ? subject(of) : clusterSubject(engine, cluster, signal)), limit },
+        signal,
+      ),
+    say: ({ cluster }, of?: Subject) =>
+      of === undefined ? `How did the cluster ${cluster} develop?` : sayQuestion({ ask: 'story', of }),
+    http: '/api/story?of=Paxos',
+    command: { arguments: ['of'], examples: ['consensus', '--cluster transactions --limit 20'] },
   }),
   compare: defineQuestion({
     summary: 'What two papers, topics or systems rest on, where they part, what builds on them, which to read first',

@@ -6,9 +6,10 @@ import type { Paper, PaperDetails } from '../answers/paper.ts';
 import type { PathsAnswer } from '../answers/paths.ts';
 import type { Question, QuestionOf } from '../answers/question.ts';
 import type { PrerequisitesAnswer, SimilarAnswer } from '../answers/reading.ts';
+import type { Story } from '../answers/story.ts';
 import type { Plan } from '../answers/study.ts';
 import type { Page } from '../store/graph-store.ts';
-import type { Engine } from './engine.ts';
+import type { Engine, Opened } from './engine.ts';
 import { AuthorNames } from './names/author-names.ts';
 import { typicalPaper } from './names/topic-papers.ts';
 import { toPaper } from './papers/to-paper.ts';
@@ -25,7 +26,8 @@ export interface Answers {
   compare: Comparison;
   path: PathsAnswer;
   subjects: ClustersAnswer;
-  paper: PaperDetails | Page<Paper> | SystemsAnswer;
+  story: Story;
+  paper: Opened<PaperDetails> | Opened<Page<Paper>> | SystemsAnswer;
 }
 
 export type Answer = Answers[Question['ask']];
@@ -75,13 +77,15 @@ const functions: { readonly [A in Question['ask']]: Handler<A> } = {
   plan: (engine, { ask: _, ...question }, signal) => engine.plan(question, signal),
   compare: (engine, { of, and }, signal) => engine.compare({ of, and }, signal),
   path: (engine, { of, and }, signal) => engine.paths({ from: typicalPaper(of), to: typicalPaper(and) }, signal),
+  story: (engine, { of }, signal) => engine.story({ of }, signal),
   subjects: (engine, { of }, signal) => engine.clusters(of === undefined ? {} : { of }, signal),
   paper: async (engine, { of, ...more }, signal) => {
     if (of.system !== undefined) return engine.systems(of, signal);
-    if (of.papers.length === 1 && of.kind !== 'author') return engine.paper(of.papers[0]!);
+    if (of.papers.length === 1 && of.kind !== 'author')
+      return engine.withOpening(await engine.paper(of.papers[0]!), [of]);
     const keep = (await narrowedBy(engine, more)) ?? (() => true);
     const papers = (await engine.storedPapers(of.papers)).filter(keep).slice(0, more.limit ?? usualPapers);
-    return { items: papers.map((paper) => toPaper(paper, paper.counts)), next: null };
+    return engine.withOpening({ items: papers.map((paper) => toPaper(paper, paper.counts)), next: null }, [of]);
   },
 };
 

@@ -22,6 +22,7 @@ const named: { readonly [A in keyof Answers]: (answer: Answers[A]) => readonly s
   path: ({ paths }) => paths.flat(),
   compare: ({ papers, common, restsOnlyFirst, restsOnlySecond, buildOnBoth, onlyFirst, onlySecond }) =>
     [papers, common, restsOnlyFirst, restsOnlySecond, buildOnBoth, onlyFirst, onlySecond].flatMap(idsOf),
+  story: ({ papers }) => idsOf(papers),
   subjects: ({ clusters }) => clusters.flatMap(({ members }) => members),
   paper: (answer) => {
     if ('system' in answer) return systems(answer);

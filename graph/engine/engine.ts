@@ -6,12 +6,15 @@ import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
 import type { AuthorsAnswer, Comparison, SystemsAnswer } from '../answers/comparison.ts';
 import type { FieldAnswer, FieldQuery, Lineage, LineageQuery, StemmaAnswer } from '../answers/lineage.ts';
 import type { ComparedLists, ListAnswer } from '../answers/list.ts';
+import type { Statement } from '../answers/opening.ts';
 import type { Neighbour, Paper, PaperDetails, Subgraph } from '../answers/paper.ts';
 import type { MainPathAnswer, MainPathQuery, PathsAnswer, PathsQuery } from '../answers/paths.ts';
 import type { PrerequisitesAnswer, PrerequisitesQuery, SimilarAnswer } from '../answers/reading.ts';
 import type { ReadingOrderAnswer } from '../answers/reading-order.ts';
+import type { Story } from '../answers/story.ts';
 import type { Plan, Subject } from '../answers/study.ts';
 import type { NeighbourDirection } from '../model/citation.ts';
+import type { Concept } from '../model/concept.ts';
 import type { ListSummary } from '../model/reading-list.ts';
 import type { System } from '../model/system.ts';
 import type { Meaning } from '../questions/names.ts';
@@ -29,6 +32,8 @@ import type { StemmaQuery } from './queries/stemma.ts';
 import type { PlanQuery } from './queries/study/plan.ts';
 import type { TopicQuestions } from './queries/study/stage-titles.ts';
 
+export type Opened<A> = A & { readonly opening?: readonly Statement[] };
+
 export interface EngineOptions {
   /** Closed with the engine. */
   readonly store: GraphStore;
@@ -45,6 +50,8 @@ export interface EngineOptions {
   readonly maxCitations?: number;
   /** What people run, and the papers it comes from. */
   readonly systems?: readonly System[];
+  /** What topics and concepts are; each counts only in a graph that has its papers. */
+  readonly concepts?: readonly Concept[];
   /** Titles for the stages of study plans. */
   readonly topicQuestions?: TopicQuestions;
   /** What one such neighbourhood may hold. */
@@ -112,6 +119,10 @@ export interface Engine {
   similar(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<SimilarAnswer>;
   /** How one paper led to another. */
   paths(query: Pick<PathsQuery, 'from' | 'to'> & Partial<PathsQuery>, signal?: AbortSignal): Promise<PathsAnswer>;
+  /** How a subject developed, in about a dozen papers. */
+  story(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<Story>;
+  /** Adds to an answer what its subjects are, where that is known. */
+  withOpening<A extends object>(answer: A, subjects: readonly Subject[]): Promise<Opened<A>>;
   mainPath(query?: Partial<MainPathQuery>, signal?: AbortSignal): Promise<MainPathAnswer>;
   /** Which subjects the graph, or one subject, falls into. Those of the graph are kept until it changes. */
   clusters(query?: Partial<ClustersQuery>, signal?: AbortSignal): Promise<ClustersAnswer>;

@@ -12,6 +12,7 @@ import {
   prerequisitesDefaults,
   similarDefaults,
   stemmaDefaults,
+  storyDefaults,
 } from '../answers/bounds.ts';
 import type { MainPathAnswer } from '../answers/paths.ts';
 import type { System } from '../model/system.ts';
@@ -26,6 +27,7 @@ import { VersionCache } from './memory/version-cache.ts';
 import { findPapers } from './names/find-papers.ts';
 import { findMeanings, findSubjects } from './names/find-subjects.ts';
 import { GraphNames } from './names/graph-names.ts';
+import { KnownConcepts } from './names/known-concepts.ts';
 import { knownSystems } from './names/known-systems.ts';
 import { NamedThings } from './names/named-things.ts';
 import { searchPapers } from './names/search.ts';
@@ -40,12 +42,14 @@ import { lineageOf } from './queries/lineage.ts';
 import { listWithEntries } from './queries/lists.ts';
 import { mainPathOf } from './queries/main-path.ts';
 import { neighboursOf } from './queries/neighbours.ts';
+import { openingOf } from './queries/opening.ts';
 import { paperDetails } from './queries/paper.ts';
 import { pathsBetween } from './queries/paths.ts';
 import { readingOrderOf } from './queries/released/reading-order.ts';
 import { similarTo } from './queries/similar.ts';
 import { statsOf } from './queries/stats.ts';
 import { stemmaOf } from './queries/stemma.ts';
+import { storyOf } from './queries/story.ts';
 import { planFor } from './queries/study/plan.ts';
 import { prerequisitesOf } from './queries/study/prerequisites.ts';
 import { subgraphOf } from './queries/subgraph.ts';
@@ -58,6 +62,7 @@ export function openEngine({
   maxCitations = defaultMaxCitations,
   scopeLimits = defaultScopeLimits,
   systems = [],
+  concepts = [],
   topicQuestions,
   clusterElsewhere,
   library,
@@ -69,6 +74,13 @@ export function openEngine({
   const systemsByVersion = new VersionCache<readonly System[]>(1);
   const systemsIn = ({ version }: Pick<LoadedGraph, 'version'>) =>
     systemsByVersion.get(version, '', () => knownSystems(store, systems, holder.wordsAt(version)));
+  const conceptsByVersion = new VersionCache<KnownConcepts>(1);
+  const knownConcepts = async () =>
+    conceptsByVersion.get(await store.version(), '', async () => new KnownConcepts(store, concepts));
+  const withOpening: Engine['withOpening'] = async (answer, subjects) => {
+    const opening = await openingOf(store, await knownConcepts(), subjects);
+    return opening.length === 0 ? answer : { ...answer, opening };
+  };
   const things = new VersionCache<NamedThings>(1);
   const namesOfGraph = async (signal: AbortSignal | undefined): Promise<GraphNames> => {
     const version = await store.version();
@@ -77,7 +89,8 @@ export function openEngine({
       return NamedThings.of(store, await systemsIn({ version }), names);
     });
     const onWhole: OnWholeGraph = (answer) => holder.consistently({ whole: wholeGraphOnly.subjects }, answer, signal);
-    return new GraphNames(store, named, (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store));
+    const index = (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store);
+    return new GraphNames(store, named, index, await knownConcepts());
   };
   const clusters = clusterTurns(store, clusterElsewhere, () => holder.save());
   return {
@@ -119,7 +132,10 @@ export function openEngine({
       holder.consistently(
         aroundNeed(store, [query.of, ...(query.include ?? [])], ['stages', 'basis', 'left']),
         async (loaded) =>
-          planFor(store, loaded, query, { systems: await systemsIn(loaded), questions: topicQuestions }),
+          withOpening(
+            await planFor(store, loaded, query, { systems: await systemsIn(loaded), questions: topicQuestions }),
+            [query.of],
+          ),
         signal,
       ),
     readingOrder: (query, signal) =>
@@ -135,13 +151,17 @@ export function openEngine({
           [query.of, query.and],
           ['common', 'buildOnBoth', 'onlyFirst', 'onlySecond', 'totals', 'toRead'],
         ),
-        async (loaded) => compareSubjects(store, loaded, await systemsIn(loaded), { ...compareDefaults, ...query }),
+        async (loaded) =>
+          withOpening(await compareSubjects(store, loaded, await systemsIn(loaded), { ...compareDefaults, ...query }), [
+            query.of,
+            query.and,
+          ]),
         signal,
       ),
     systems: (of, signal) =>
       holder.consistently(
         aroundNeed(store, [of], []),
-        async (loaded) => systemsBuiltOn(store, await systemsIn(loaded), of),
+        async (loaded) => withOpening(await systemsBuiltOn(store, await systemsIn(loaded), of), [of]),
         signal,
       ),
     authors: (query, signal) =>
@@ -162,6 +182,16 @@ export function openEngine({
         (loaded) => pathsBetween(store, loaded, { ...pathsDefaults, ...query }),
         signal,
       ),
+    story: (query, signal) =>
+      holder.consistently(
+        aroundNeed(store, [query.of], ['papers', 'main', 'steps']),
+        async (loaded) => {
+          const landmarks = (await (await knownConcepts()).called(query.of.text))?.ids ?? [];
+          return withOpening(await storyOf(store, loaded, { ...storyDefaults, ...query }, landmarks), [query.of]);
+        },
+        signal,
+      ),
+    withOpening,
     mainPath: (query, signal) => {
       const whole = { ...mainPathDefaults, ...query };
       const isOfAll = whole.ids.length === 0 && whole.between === undefined;

@@ -46,13 +46,26 @@ const cues = [
 
 /** The sentence of an abstract that says what the paper contributes, else its first; never a part of a sentence. */
 export function keySentence(abstract: string): string | undefined {
-  const sentences = abstract
+  const sentences = sentencesOf(abstract);
+  const cue = cues.find((pattern) => sentences.some((text) => pattern.test(text)));
+  const chosen = sentences.find((text) => cue?.test(text) ?? true);
+  return chosen === undefined ? undefined : withoutHeading(chosen);
+}
+
+/** The sentences of an abstract that can be quoted. */
+export function wholeSentences(abstract: string): string[] {
+  return sentencesOf(abstract).map(withoutHeading);
+}
+
+function sentencesOf(abstract: string): string[] {
+  return abstract
     .slice(0, maxAbstractLength)
     .split(sentenceEnd)
     .filter((text) => text.length >= 40 && text.length <= 350 && /[^.][.!?]$/.test(text) && !boilerplate.test(text));
-  const cue = cues.find((pattern) => sentences.some((text) => pattern.test(text)));
-  const chosen = sentences.find((text) => cue?.test(text) ?? true);
+}
+
+function withoutHeading(sentence: string): string {
   // "Results show that …" starts with the word of a heading, but goes on in lower case.
-  const bare = chosen?.replace(heading, '');
-  return bare !== undefined && /^\p{Lu}/u.test(bare) ? bare : chosen;
+  const bare = sentence.replace(heading, '');
+  return /^\p{Lu}/u.test(bare) ? bare : sentence;
 }

@@ -108,6 +108,14 @@ export const grammar: readonly Rule[] = [
     'howLong aux* i|takes|needs|to* reads|learns OF',
   ]),
 
+  // How a paper developed is what builds on it, and its history is what it builds on.
+  ...rules('story', ['how aux+ OF developed', 'Q* story of OF', 'OF possessive? story'], {
+    kinds: ['topic', 'section'],
+  }),
+
+  ...rules('story', ['Q* tale of OF']),
+  ...rules('story', ['Q* story'], { of: 'the whole field' }),
+
   // What is newer.
   ...rules('descendants', [
     'Q* buildsOn OF',
@@ -239,6 +247,8 @@ export const grammar: readonly Rule[] = [
     'where|how aux* i* finds OF',
     'what things? aux OF about',
   ]),
+  // One word that titles have is a topic here.
+  ...rules('paper', ['what aux OF', 'what aux OF says', 'explains i? OF'], { kinds: ['topic'] }),
 ];
 
 /** With weeks or hours in the question: "I have … for Paxos". */

@@ -48,4 +48,5 @@ export const qualifiersOf: Readonly<Record<Ask, readonly (keyof Qualifiers)[]>> 
   path: [],
   compare: [],
   subjects: [],
+  story: [],
 };

@@ -11,6 +11,11 @@ export function sayQuestion(question: Question): string {
       return `How did ${name(question.of)} lead to ${name(question.and)}?`;
     case 'compare':
       return `How do ${name(question.of)} and ${name(question.and)} differ?`;
+    case 'story':
+      // How one paper developed is what builds on it.
+      return ['topic', 'section'].includes(question.of.kind)
+        ? `How did ${name(question.of)} develop?`
+        : `What is the story of ${name(question.of)}?`;
     case 'subjects':
       return question.of === undefined
         ? 'Which subjects are there?'
@@ -47,7 +52,7 @@ function time({ weeks, hours, known = [], include = [] }: Extract<Question, { as
   return parts.join('');
 }
 
-type Narrowed = Exclude<Question, { ask: 'plan' | 'path' | 'compare' | 'subjects' }>;
+type Narrowed = Exclude<Question, { ask: 'plan' | 'path' | 'compare' | 'subjects' | 'story' }>;
 
 function narrowing(question: Narrowed): string {
   const { from, to, by, list, limit } = question;

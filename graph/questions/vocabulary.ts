@@ -80,6 +80,8 @@ export const vocabulary = {
   based: `base~, build~, built, found~, inspire~, influence~, derive~, descend~, come, comes, came, rely~, depend~, rest~, stand~,
     motivate~, originate~, stem~, draw~`,
   developed: 'evolve~/develop~/progress~/extended/improved over_time/over_the_years/since?',
+  tale: 'story',
+  story: 'brief? story/history/evolution/development/timeline, main line/path',
   cites: 'cite~, reference~, refer~ to, mention~, quote~',
   citedBy: 'cited/referenced/mentioned/quoted by/in/from',
   uses: `use~, make/makes/made/making use of, employ~, implement~, adopt~, run~ on?, apply~, deploy~, built with/around, powered by`,

@@ -3,10 +3,12 @@ import { z } from 'zod';
 import { clusters } from '../../graph/answers/clusters.ts';
 import { authors, comparison, systems } from '../../graph/answers/comparison.ts';
 import { lineage } from '../../graph/answers/lineage.ts';
+import { opening } from '../../graph/answers/opening.ts';
 import { paperDetails, paperPage } from '../../graph/answers/paper.ts';
 import { paths } from '../../graph/answers/paths.ts';
 import { question } from '../../graph/answers/question.ts';
 import { prerequisites, similar } from '../../graph/answers/reading.ts';
+import { story } from '../../graph/answers/story.ts';
 import { plan } from '../../graph/answers/study.ts';
 
 const said = z.string().describe('The question in words, as it was understood');
@@ -30,20 +32,22 @@ const answer = z
     clusters,
     comparison,
     lineage,
-    paperDetails,
-    paperPage,
+    paperDetails.extend({ opening }),
+    paperPage.extend({ opening }),
     paths,
     plan,
     prerequisites,
     similar,
+    story,
     systems,
   ])
   .describe('What the route of this question gives');
 
 const also = saidQuestions.exactOptional().describe('What the text may mean too, less likely');
+const next = saidQuestions.exactOptional().describe('What else the text asks for');
 const choices = z.strictObject({ choices: saidQuestions.describe('A name has several meanings: the likeliest first') });
 
-export const asked = z.union([z.strictObject({ question, said, answer, also }), choices]).meta({ id: 'Asked' });
+export const asked = z.union([z.strictObject({ question, said, answer, also, next }), choices]).meta({ id: 'Asked' });
 
 const noQuestion = z.strictObject({
   notUnderstood: z.string().describe('Why it is no question'),
@@ -51,5 +55,5 @@ const noQuestion = z.strictObject({
 });
 
 export const understood = z
-  .union([z.strictObject({ question, said, also }), choices, noQuestion])
+  .union([z.strictObject({ question, said, also, next }), choices, noQuestion])
   .meta({ id: 'Understood' });

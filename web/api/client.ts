@@ -6,6 +6,7 @@ import type { Neighbour, Subgraph } from '../../graph/answers/paper.ts';
 import type { PathsAnswer } from '../../graph/answers/paths.ts';
 import type { Question as AskedQuestion } from '../../graph/answers/question.ts';
 import type { SimilarAnswer } from '../../graph/answers/reading.ts';
+import type { Story } from '../../graph/answers/story.ts';
 import type { Plan } from '../../graph/answers/study.ts';
 import type {
   Cluster,
@@ -33,6 +34,7 @@ export type {
   Plan,
   SimilarAnswer,
   StemmaAnswer,
+  Story,
   SystemsAnswer,
 };
 /** `attributions`: what some sources want said where their data are shown. */
@@ -46,8 +48,8 @@ export interface SaidQuestion {
   readonly said: string;
 }
 export type Understood =
-  /** `also`: less likely meanings. */
-  | (SaidQuestion & { readonly also?: readonly SaidQuestion[] })
+  /** `also`: less likely meanings. `next`: what else the words ask for. */
+  | (SaidQuestion & { readonly also?: readonly SaidQuestion[]; readonly next?: readonly SaidQuestion[] })
   /** The words have several meanings. */
   | { readonly choices: readonly SaidQuestion[] }
   /** Why they are no question, and the nearest questions. */
@@ -107,6 +109,8 @@ export interface Api extends PapersReadApi {
   planFile(request: PlanRequest, format: 'ics' | 'md' | 'bibtex'): string;
   /** How one paper led to another; both by name or id. */
   paths(from: string, to: string, limit: number, signal?: AbortSignal): Promise<PathsAnswer>;
+  /** @param of a name, or the number of a cluster */
+  story(of: string | number, signal?: AbortSignal): Promise<Story>;
   /** @param limit papers in each part of the answer */
   compare(of: string, and: string, limit: number, signal?: AbortSignal): Promise<Comparison>;
   /** The text of a BibTeX file. */
@@ -206,6 +210,7 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
         ],
         signal,
       ),
+    story: (of, signal) => get('/api/story', [[typeof of === 'number' ? 'cluster' : 'of', of]], signal),
     ...papersReadApi(send),
     bibtex: async (ids, signal) => (await post('/api/export', { ids, format: 'bibtex' }, signal)).text(),
   };

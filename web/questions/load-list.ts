@@ -31,6 +31,7 @@ export interface PaperGroups {
   /** Ids of the papers that a question in words was about. */
   readonly about: readonly string[];
   readonly cluster?: Cluster;
+  readonly opening?: SystemsAnswer['opening'] | undefined;
   /** Only of a reading list. */
   readonly readingList: ListWithEntries | null;
   /** What a study plan can be asked for; only of a subject. */
@@ -106,6 +107,8 @@ function answerGroups({ question, said, answer }: Answered): PaperGroups {
     name: said.replace(/\?$/, ''),
     ...nothingElse,
     about: ('of' in question && question.of?.papers) || [],
+    opening: 'opening' in answer ? answer.opening : undefined,
+    topic: question.ask === 'paper' && question.of.kind === 'topic' ? question.of.text : null,
   };
   if ('prerequisites' in answer) {
     const papers = answer.prerequisites.map(({ paper, says }) => ({ paper, says: says === '' ? null : says }));

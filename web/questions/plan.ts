@@ -17,11 +17,13 @@ export interface PlanQuestion {
   readonly more: number;
   /** Ids of papers that it must contain. */
   readonly include: readonly string[];
+  /** Ids of papers that the reader has said they know. */
+  readonly known: readonly string[];
   /** Whether papers that were read are left out, and what only they needed. */
   readonly isWithoutRead: boolean;
 }
 
-const ordinary = { weeks: null, hours: 5, more: 0, include: [], isWithoutRead: false } as const;
+const ordinary = { weeks: null, hours: 5, more: 0, include: [], known: [], isWithoutRead: false } as const;
 const mostWeeks = 52;
 const mostHours = 60;
 /** Of an example: known to many, and with something before it. */
@@ -42,19 +44,21 @@ export const planKind: Kind<PlanQuestion, Plan> = {
       hours: numberIn(query, 'hours', 1, mostHours) ?? ordinary.hours,
       more: numberIn(query, 'more', 0, 50) ?? ordinary.more,
       include: idsIn(query, 'include'),
+      known: idsIn(query, 'known'),
       isWithoutRead: query.get('without') === 'read',
     });
   },
-  toAddress: ({ of, weeks, hours, more, include, isWithoutRead }): AddressParts => [
+  toAddress: ({ of, weeks, hours, more, include, known, isWithoutRead }): AddressParts => [
     ['plan', of],
     ...(weeks === null ? [] : [['weeks', weeks] as const]),
     ...(hours === ordinary.hours ? [] : [['hours', hours] as const]),
     ...(more === 0 ? [] : [['more', more] as const]),
     ...include.map((id) => ['include', id] as const),
+    ...known.map((id) => ['known', id] as const),
     ...(isWithoutRead ? [['without', 'read'] as const] : []),
   ],
   load: async (api: Api, question, abort) => {
-    const known = question.isWithoutRead ? [...(await api.papersRead(abort)).keys()] : [];
+    const known = [...question.known, ...(question.isWithoutRead ? (await api.papersRead(abort)).keys() : [])];
     const plan = await api.plan({ ...question, known }, abort);
     return { ...plan, goal: { ...plan.goal, text: subjectName(plan.goal, papersOf(plan)) } };
   },
@@ -66,7 +70,7 @@ export const planKind: Kind<PlanQuestion, Plan> = {
       says: 'What to read before …',
       key: 'p',
       async preview(api, abort) {
-        const { stages, hours } = await api.plan({ ...planOf(id), known: [] }, abort);
+        const { stages, hours } = await api.plan(planOf(id), abort);
         const papers = stages.reduce((sum, stage) => sum + stage.papers.length, 0);
         return `a plan of ${papers} ${papers === 1 ? 'paper' : 'papers'}, ${Math.round(hours)} hours`;
       },
@@ -75,10 +79,11 @@ export const planKind: Kind<PlanQuestion, Plan> = {
   fromAsked: ({ question }: SaidQuestion) => {
     if (question.ask !== 'plan' && question.ask !== 'prerequisites') return null;
     const { of } = question;
-    const { weeks = null, hours = ordinary.hours, include = [] } = question.ask === 'plan' ? question : {};
+    const { weeks = null, hours = ordinary.hours, include = [], known = [] } = question.ask === 'plan' ? question : {};
     return planOf(of.papers.length === 1 ? of.papers[0]! : of.text, {
       weeks,
       hours,
+      known,
       include: include.map(({ papers }) => papers[0]!),
     });
   },

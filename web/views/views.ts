@@ -10,6 +10,7 @@ import { listKind } from '../questions/list.ts';
 import { pathKind } from '../questions/path.ts';
 import { planKind } from '../questions/plan.ts';
 import { stemmaKind } from '../questions/stemma.ts';
+import { storyKind } from '../questions/story.ts';
 import type { Kind, Question, Shown } from '../state/question.ts';
 import { FieldPanel } from './field/panel.tsx';
 import { ListPanel } from './list/panel.tsx';
@@ -29,6 +30,7 @@ export const views: readonly View[] = [
   viewLater(planKind, () => import('./plan/parts.ts')),
   viewLater(pathKind, () => import('./path/parts.ts')),
   viewLater(compareKind, () => import('./compare/parts.ts')),
+  viewLater(storyKind, () => import('./story/parts.ts')),
   view(listKind, { Panel: ListPanel, Picture: Stage }),
   view(fieldKind, { Panel: FieldPanel, Picture: Stage }),
 ];

@@ -1,7 +1,9 @@
 /** A study plan, by stages. */
 import { describePaper, type Plan, planRows, weekAndHours } from '../../../graph/index.ts';
+import { withOpening } from './opening.ts';
 
-export function planInWords({ goal, hours, stages, weeks, left }: Plan): string {
+export function planInWords(plan: Plan): string {
+  const { goal, hours, stages, weeks, left } = plan;
   const lines = [`${goal.text}: about ${hours} hours of reading`];
   for (const stage of stages) {
     lines.push('', stage.title);
@@ -12,5 +14,5 @@ export function planInWords({ goal, hours, stages, weeks, left }: Plan): string 
     }
   }
   if (left.length > 0) lines.push('', `No time for: ${left.map(({ paper }) => describePaper(paper)).join('; ')}`);
-  return lines.join('\n');
+  return withOpening(plan, lines.join('\n'));
 }

@@ -8,6 +8,7 @@ import type { Meaning, Names } from '../../questions/names.ts';
 import { typingErrors } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 import { AuthorNames, isCalled } from './author-names.ts';
+import { KnownConcepts } from './known-concepts.ts';
 import { contentWords, matchPaper, titlesWith } from './match-paper.ts';
 import { type NamedThing, type NamedThings, nameWeights } from './named-things.ts';
 import { searchPapers } from './search.ts';
@@ -28,15 +29,25 @@ const manyTitles = 20;
 /** A label that ends with a year or an ellipsis cannot be a topic. */
 const datedOrCut = /(?:\d{4}|\bn\.d\.?-?)[a-z]{0,4}\)?$|…|\.{3}/i;
 
+/** "TALENs" is a topic even if only one title or summary has it. */
+const technicalTerm = /^\p{L}\S*[\p{Lu}\d]\S*$/u;
+
 export class GraphNames implements Names {
   readonly #store: GraphStore;
   readonly #things: NamedThings;
   readonly #authors: AuthorNames;
   readonly #index: TitleIndex;
+  readonly #concepts: KnownConcepts;
   readonly #words = new Map<string, boolean>();
   readonly #found = new Map<string, Promise<readonly CountedPaper[]>>();
 
-  constructor(store: GraphStore, things: NamedThings, index: TitleIndex = noIndex) {
+  constructor(
+    store: GraphStore,
+    things: NamedThings,
+    index: TitleIndex = noIndex,
+    concepts = new KnownConcepts(store, []),
+  ) {
+    this.#concepts = concepts;
     this.#store = store;
     this.#things = things;
     this.#index = index;
@@ -44,7 +55,7 @@ export class GraphNames implements Names {
   }
 
   async named(text: string): Promise<readonly Meaning[]> {
-    const things = this.#things.called(text);
+    const things = await this.#withoutBorrowed(text, await this.#thingsCalled(text));
     const meanings = await Promise.all(things.map((thing) => this.#toMeaning(thing, things)));
     const isBeginningOnly = things.length > 0 && things.every(({ weight }) => weight === nameWeights.titleBeginning);
     if (isBeginningOnly) meanings.push(...(await this.#asCommonPhrase(text)));
@@ -75,7 +86,7 @@ export class GraphNames implements Names {
     const topic = fitting.length === 0 ? [] : await this.#asTopic(text, papers);
     if (fitting.length > 0) return topic.length > 0 ? topic : found();
     const misspelt = await this.#misspelt(words);
-    return misspelt.length > 0 ? misspelt : this.#asTopic(text, papers);
+    return misspelt.length > 0 ? misspelt : this.#asTopic(text, papers, technicalTerm.test(text) ? 1 : leastTitles);
   }
 
   async author(text: string): Promise<string | undefined> {
@@ -96,13 +107,37 @@ export class GraphNames implements Names {
     return subjects.filter(({ text: name, papers: [id] }) => name !== id);
   }
 
+  /** A concept is the paper or topic of its name, and else a topic of its own. */
+  async #thingsCalled(text: string): Promise<readonly NamedThing[]> {
+    const isUsual = ({ weight }: NamedThing): boolean => weight >= nameWeights.otherName;
+    const things = this.#things.called(text);
+    const concept = things.some(isUsual) ? undefined : await this.#concepts.called(text);
+    if (concept === undefined) return things;
+    const { name, ids: papers } = concept;
+    const usual = this.#things.called(name).filter(isUsual);
+    return usual.length > 0 ? usual : [{ kind: 'topic', name, papers, weight: nameWeights.topic, isConcept: true }];
+  }
+
+  /** "CRISPR: New horizons" is not called CRISPR: a word is a paper's name only if no better known, older title has it. */
+  async #withoutBorrowed(text: string, things: readonly NamedThing[]): Promise<readonly NamedThing[]> {
+    const [best] = things.filter(({ kind }) => kind === 'paper');
+    if (best?.weight !== nameWeights.titleBeginning || /\s/.test(text)) return things;
+    const papers = await this.#papersWith(searchWords(text));
+    const own = (await this.#store.papers(best.papers)).get(best.papers[0]!)!;
+    const before = papers.filter(
+      ({ year, counts }) => counts.citations > own.counts.citations && (year ?? 9999) < (own.year ?? 0),
+    );
+    return titlesWith(text, before) < leastTitles ? things : things.filter(({ kind }) => kind !== 'paper');
+  }
+
   /** @param namesakes all things of its name */
   async #toMeaning(thing: NamedThing, namesakes: readonly NamedThing[]): Promise<Meaning> {
     const { kind, name, papers, weight, system, total = 0 } = thing;
     const isShared = namesakes.some((other) => other.kind !== kind && other.weight >= weight);
     const text = isShared ? `${name} (${kind})` : name;
     if (kind === 'topic') {
-      const subject = { text, kind, papers, ...(total > papers.length ? { total } : {}) };
+      const concept = thing.isConcept === true ? ({ concept: true } as const) : {};
+      const subject = { text, kind, papers, ...(total > papers.length ? { total } : {}), ...concept };
       return { subject, isExact: true, weight, year: null };
     }
     const known = [...(await this.#store.papers(papers)).values()];

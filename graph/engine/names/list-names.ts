@@ -12,7 +12,7 @@ export interface ListPart {
 }
 
 const allLists = ['my list', 'my reading list', 'my papers', 'whole list'];
-const wholeField = ['whole field', 'entire field', 'my field', 'this field'];
+const wholeField = ['field', 'whole field', 'entire field', 'my field', 'this field'];
 /** A shorter list was made to fetch a paper, and has that paper's title. */
 const minEntries = 3;
 

@@ -36,6 +36,8 @@ export interface NamedThing {
   readonly total?: number;
   /** A whole list, or the whole field. */
   readonly isList?: boolean;
+  /** A topic of `known-concepts.ts`. */
+  readonly isConcept?: boolean;
 }
 
 /** Equal weights leave the choice to the reader. "CRDTs" is the topic, for every question, rather than one of its papers. */

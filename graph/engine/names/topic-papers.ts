@@ -143,7 +143,7 @@ export async function subjectPapers(
   if (loaded.scope !== null) {
     return new Map((await papersStandingFor(store, subject)).map((id) => [numberOf(loaded, id), 1]));
   }
-  if (kind === 'topic') {
+  if (kind === 'topic' && subject.concept !== true) {
     const named = topicPapers(loaded.graph, await loaded.facts([]), nameVariants(text)[0]!.text, most);
     if (named.size > 0) return named;
   }

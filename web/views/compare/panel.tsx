@@ -5,6 +5,7 @@ import type { Comparison } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { NameField } from '../../panels/name-field.tsx';
+import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
 import {
@@ -32,6 +33,7 @@ export function ComparePanel({ question, answer }: Shown<CompareQuestion, Compar
     <>
       <WayBack />
       <Sentence question={question} answer={answer} />
+      {part === null && <Opening of={answer} />}
       {part === null ? (
         <Overview question={question} answer={answer} />
       ) : (

@@ -6,6 +6,7 @@ import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import type { FieldQuestion } from '../../questions/field.ts';
 import { listOf } from '../../questions/list.ts';
+import { storyOf } from '../../questions/story.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -43,6 +44,11 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
         {total > 1 && (
           <button type="button" class="link-button" onClick={() => ask('everything')}>
             All {count(total, 'paper')} as a list
+          </button>
+        )}
+        {answer.citations.length > 0 && (
+          <button type="button" class="link-button" onClick={() => actions.ask(storyOf())}>
+            How the field developed
           </button>
         )}
         {papersRead.value.size > 0 && (

@@ -2,12 +2,14 @@
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
 import { RemoveList } from '../../panels/lists/remove-list.tsx';
+import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { SystemItself, SystemList } from '../../panels/system-list.tsx';
 import type { ListQuestion } from '../../questions/list.ts';
 import type { ListAnswer } from '../../questions/load-list.ts';
 import { planOf } from '../../questions/plan.ts';
+import { storyOf } from '../../questions/story.ts';
 import { useExplorer } from '../../state/context.ts';
 import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
@@ -20,10 +22,16 @@ export function ListBody({ question, answer }: Shown<ListQuestion, ListAnswer>) 
   const ids = [...new Set(groups.flatMap((group) => group.papers.map(({ paper }) => paper.id)))];
   return (
     <>
+      <Opening of={answer} />
       <p class="button-row list-actions">
         {topic !== null && (
           <button type="button" class="button" onClick={() => actions.ask(planOf(topic))}>
             What to read first
+          </button>
+        )}
+        {topic !== null && (
+          <button type="button" class="button" onClick={() => actions.ask(storyOf(answer.cluster?.number ?? topic))}>
+            How it developed
           </button>
         )}
         {ids.length > 0 && <CopyBibtex ids={ids} />}

@@ -3,6 +3,7 @@ import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { NameField } from '../../panels/name-field.tsx';
+import { Opening } from '../../panels/opening.tsx';
 import { WayBack } from '../../panels/way-back.tsx';
 import type { PlanQuestion } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -21,6 +22,7 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
     <>
       <WayBack />
       <Sentence question={question} plan={answer} />
+      <Opening of={answer} />
       <progress class="plan-progress" max={progress.papers} value={progress.read} aria-label="Papers read" />
       <p class="plan-size muted">
         <span>
@@ -132,7 +134,8 @@ const morePapers = 4;
 
 function More({ question, plan }: { readonly question: PlanQuestion; readonly plan: Plan }) {
   const { actions, papersRead } = useExplorer();
-  const { more, isWithoutRead } = question;
+  const { more } = question;
+  const isWithoutRead = question.isWithoutRead || question.known.length > 0;
   const hasRead = plan.stages.some(({ papers }) => papers.some(({ paper }) => papersRead.value.has(paper.id)));
   return (
     <p class="plan-more">
@@ -148,7 +151,7 @@ function More({ question, plan }: { readonly question: PlanQuestion; readonly pl
         <button
           type="button"
           class="link-button"
-          onClick={() => actions.ask({ ...question, isWithoutRead: !isWithoutRead })}
+          onClick={() => actions.ask({ ...question, known: [], isWithoutRead: !isWithoutRead })}
         >
           {isWithoutRead ? 'Show what I know too' : 'Leave out what I know'}
         </button>
@@ -165,7 +168,7 @@ const formats = [
 
 function TakeAlong({ question }: { readonly question: PlanQuestion }) {
   const { api, papersRead } = useExplorer();
-  const known = question.isWithoutRead ? [...papersRead.value.keys()] : [];
+  const known = [...question.known, ...(question.isWithoutRead ? papersRead.value.keys() : [])];
   return (
     <p class="plan-take">
       <span class="take-title muted">Take it along</span>

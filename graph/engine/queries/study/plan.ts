@@ -189,7 +189,7 @@ function withWeek(material: Material, weeks: readonly (readonly Item[])[]): Mate
 
 function sizeOf(facts: PaperFacts, of: Subject, goal: number | null): Pick<StudyOptions, 'limit' | 'least'> {
   if (goal !== null) return planned.beforePaper;
-  return isCarried(facts, of) ? planned.ofTopic : planned.ofWords;
+  return of.concept === true || isCarried(facts, of) ? planned.ofTopic : planned.ofWords;
 }
 
 /** What was chosen without `more` stays, so that a plan only grows. */

@@ -43,6 +43,7 @@ describe('stemma mcp', () => {
       'prerequisites',
       'search',
       'similar',
+      'story',
       'systems',
       'topics',
       'tree',

@@ -48,6 +48,7 @@ const anyQuestion = fc
       { ask: 'plan', of, weeks, known: ['b'] },
       { ask: 'path', of, and },
       { ask: 'compare', of, and },
+      { ask: 'story', of: topic },
       { ask: 'subjects' },
       { ask: 'subjects', of: topic },
       { ask: 'paper', of },

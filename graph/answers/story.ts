@@ -1,0 +1,22 @@
+/** How a topic, a cluster or the whole field developed. */
+import { z } from 'zod';
+import type { Answer } from './answer.ts';
+import { opening } from './opening.ts';
+import { completeness, paper, scopeIfAny } from './paper.ts';
+import { step } from './paths.ts';
+import { subject } from './study.ts';
+
+export const story = z
+  .strictObject({
+    of: subject,
+    opening,
+    papers: z.array(paper).describe('Oldest first; empty if no citation joins the papers of the subject'),
+    main: z.array(z.string()).describe('Ids of the main path, oldest first; the other papers lie on key routes'),
+    steps: z.array(step).describe('The citations that join the papers, each with its reason'),
+    among: z.int().describe('How many papers the story was chosen from'),
+    completeness,
+    scope: scopeIfAny,
+  })
+  .meta({ id: 'Story' });
+
+export type Story = Answer<typeof story>;

@@ -1,0 +1,104 @@
+/** How a subject developed: about a dozen papers, oldest first, and why each follows from an earlier one. */
+import type { Story } from '../../answers/story.ts';
+import type { Subject } from '../../answers/study.ts';
+import { type CitationGraph, unknownYear } from '../../lineage/arrays/citation-graph.ts';
+import { rowOf, walkRows } from '../../lineage/arrays/walk-rows.ts';
+import { Descent } from '../../lineage/descent/descent.ts';
+import { type PaperFacts, pagesOf, renown } from '../../lineage/facts/paper-facts.ts';
+import { storyLine } from '../../lineage/main-path/story-line.ts';
+import { longestRead } from '../../lineage/study/study-choice.ts';
+import { labelsOf } from '../../model/paper-label.ts';
+import type { GraphStore } from '../../store/graph-store.ts';
+import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
+import { subjectPapers } from '../names/topic-papers.ts';
+import { completenessOf } from '../papers/completeness.ts';
+import { listedPapers } from '../papers/listed-papers.ts';
+import { NumberedPapers } from '../papers/numbered-papers.ts';
+import { measuredReason, stepInWords } from '../papers/why-descent.ts';
+
+export interface StoryQuery {
+  readonly of: Subject;
+  /** Papers at most. */
+  readonly limit: number;
+}
+
+/** A subject with fewer papers is told together with the papers around it. */
+const minPapers = 10;
+/** A listed paper, or a source of the concept, counts as if it were cited so many times as often. */
+const landmarkBonus = 2;
+/** Newer papers had less time to be cited: their counts weigh so much more for each decade. */
+const growth = 1.3;
+const maxNeighbours = 200;
+
+/** @param landmarks ids of papers to prefer beside the listed ones */
+export async function storyOf(
+  store: GraphStore,
+  loaded: LoadedGraph,
+  { of, limit }: StoryQuery,
+  landmarks: readonly string[],
+): Promise<Story> {
+  const { graph } = loaded;
+  const facts = await loaded.facts([]);
+  const own = await subjectPapers(store, loaded, of);
+  const members = own.size < minPapers && of.concept !== true ? withNeighbours(graph, facts, own) : own;
+  const listed = await listedPapers(store, loaded);
+  const isLandmark = (paper: number): boolean => listed.has(paper) || landmarks.includes(graph.ids.at(paper));
+  const worth = new Map(
+    [...members]
+      .filter(
+        ([paper]) =>
+          graph.years[paper] !== unknownYear && (own.size === 1 || (pagesOf(facts, paper) ?? 0) <= longestRead),
+      )
+      .map(([paper, weight]) => {
+        const cited = (1 + renown(graph, facts, paper)) * growth ** ((graph.years[paper]! - 2000) / 10);
+        return [paper, Math.sqrt(weight * cited * (isLandmark(paper) ? landmarkBonus : 1))];
+      }),
+  );
+  const { main, links } = storyLine(graph, facts, worth, limit);
+  const order = [...new Set(links.flatMap(({ citing, cited }) => [citing, cited]))].sort((a, b) => a - b);
+  const fetched = await NumberedPapers.fetch(store, loaded, order);
+  const papers = order.map((paper) => fetched.paper(paper));
+  const labels = labelsOf(papers);
+  const citations = await store.citationsAmong(fetched.ids(order));
+  const steps = links.flatMap(({ citing, cited, score }) => {
+    const citation = citations.find((each) => each.citing === fetched.id(citing) && each.cited === fetched.id(cited));
+    if (citation === undefined) return [];
+    const step = stepInWords(citation, labels);
+    // The sentence states the mentions already.
+    const measured = measuredReason(graph, facts, [citing, cited], { ...score, mentions: 0 });
+    return [step.takes !== null || measured === 'cites it' ? step : { ...step, says: `${step.says}; ${measured}` }];
+  });
+  return {
+    of,
+    papers,
+    main: fetched.ids(main),
+    steps,
+    among: worth.size,
+    completeness: completenessOf(papers),
+    ...scopeIfAny(loaded),
+  };
+}
+
+/** Adds older and newer papers, weighted by how surely the one comes from the other. */
+function withNeighbours(
+  graph: CitationGraph,
+  facts: PaperFacts,
+  own: ReadonlyMap<number, number>,
+): Map<number, number> {
+  const members = new Map<number, number>();
+  const add = (paper: number, citing: number, cited: number): void => {
+    const { certainty } = new Descent(graph, facts, citing).from(cited);
+    members.set(paper, Math.max(members.get(paper) ?? 0, certainty / 2));
+  };
+  const bestKnown = (paper: number, direction: 'references' | 'citations'): number[] =>
+    [...rowOf(walkRows(graph, direction, 'lineage'), paper)]
+      .sort((a, b) => renown(graph, facts, b) - renown(graph, facts, a))
+      .slice(0, maxNeighbours);
+  for (const paper of own.keys()) {
+    for (const older of bestKnown(paper, 'references')) add(older, paper, older);
+    for (const newer of bestKnown(paper, 'citations')) add(newer, newer, paper);
+  }
+  // The subject's own papers outweigh better known neighbours.
+  for (const paper of own.keys()) members.set(paper, 4);
+  return members;
+}

@@ -1,0 +1,48 @@
+/** The sentences that say what an answer is about, each with its origin. */
+import type { Statement } from '../../graph/answers/opening.ts';
+import { labelOf } from '../../graph/model/paper-label.ts';
+import { statementOrigin, statementText } from '../../graph/model/statement-words.ts';
+import { useExplorer } from '../state/context.ts';
+import './opening.css';
+
+/** Statements after the first are folded away, so that the answer itself stays in view. */
+export function Opening({ of }: { readonly of: { readonly opening?: readonly Statement[] | undefined } }) {
+  const [first, ...others] = of.opening ?? [];
+  if (first === undefined) return null;
+  return (
+    <div class="opening">
+      <Stated statement={first} />
+      {others.length > 0 && (
+        <details>
+          <summary>More on each</summary>
+          {others.map((statement) => (
+            <Stated key={statement.text} statement={statement} />
+          ))}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function Stated({ statement }: { readonly statement: Statement }) {
+  const { actions } = useExplorer();
+  return (
+    <>
+      <p dir="auto">{statementText(statement)}</p>
+      <p class="opening-origin muted">
+        <span>{statementOrigin(statement)}</span>
+        {statement.papers.map((paper) => (
+          <button
+            key={paper.id}
+            type="button"
+            class="link-button"
+            dir="auto"
+            onClick={() => actions.openPaper(paper.id)}
+          >
+            {labelOf(paper)}
+          </button>
+        ))}
+      </p>
+    </>
+  );
+}
