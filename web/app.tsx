@@ -11,6 +11,7 @@ import { Failure } from './panels/failure.tsx';
 import { Help } from './panels/help/help.tsx';
 import { useKeptFocus } from './panels/keep-focus.ts';
 import { onDemand } from './panels/on-demand.tsx';
+import { ReadAs } from './panels/search/read-as.tsx';
 import { SearchBox } from './panels/search/search-box.tsx';
 import { Tray } from './panels/tray/tray.tsx';
 import { EmptyGraph, Waiting } from './panels/waiting.tsx';
@@ -90,6 +91,7 @@ function Columns() {
     <>
       <section ref={column} class="column" id="list" aria-label="List" tabIndex={-1}>
         <Failure />
+        <ReadAs />
         {isPaperOpen && <PaperPanel />}
         <div hidden={isPaperOpen}>
           <AddingSlot />

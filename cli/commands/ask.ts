@@ -20,6 +20,7 @@ function print(asked: Asked): void {
   const text = answerInWords(answered);
   process.stdout.write(printable(`${answered.said}\n\n${text === '' ? 'Nothing in this graph.' : text}\n`));
   const also = answered.also === undefined ? [] : [`It may also mean:${listed(answered.also)}`];
-  const notes = [answerNotes(answered.answer, answered.question), ...also].filter((note) => note !== null);
+  const next = answered.next === undefined ? [] : [`You also asked:${listed(answered.next)}`];
+  const notes = [answerNotes(answered.answer, answered.question), ...also, ...next].filter((note) => note !== null);
   if (notes.length > 0) process.stderr.write(printable(`\n${notes.join('\n')}\n`));
 }

@@ -13,6 +13,7 @@ import {
   ask,
   describePaper,
   type Engine,
+  listed,
   type Paper,
   parseIdentifier,
   type Subject,
@@ -74,7 +75,8 @@ function addAsk(server: McpServer, engine: Engine): void {
   server.registerTool('ask', config, async ({ question }, { mcpReq: { signal } }) =>
     replied(async () => {
       const answered = answerOf(await ask(engine, question, { thisYear: new Date().getFullYear(), signal }));
-      return told(answered.said, answered.answer, answerInWords(answered, withWholeTitles), answered.question);
+      const next = answered.next === undefined ? '' : `\n\nAlso asked, and not answered here:${listed(answered.next)}`;
+      return told(answered.said, answered.answer, answerInWords(answered, withWholeTitles) + next, answered.question);
     }),
   );
 }

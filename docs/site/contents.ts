@@ -22,6 +22,7 @@ export const contents: readonly Section[] = [
   {
     title: 'Tutorials',
     pages: [
+      { name: 'ask', label: 'Ask in your own words' },
       { name: 'learn-a-topic', label: 'Learn a topic' },
       { name: 'grow', label: 'Start from one paper' },
       { name: 'pdfs', label: 'Read your PDFs' },

@@ -16,6 +16,8 @@ export interface SaidQuestion {
 export interface Understood extends SaidQuestion {
   /** What the text may mean too, less likely. */
   readonly also?: readonly SaidQuestion[];
+  /** What else the text asks for. */
+  readonly next?: readonly SaidQuestion[];
 }
 
 export interface Answered<A extends Question['ask'] = Question['ask']> extends Understood {
@@ -52,7 +54,8 @@ export async function understandText(
     return { notUnderstood: understood.why, nearest: understood.nearest.map(said) };
   }
   const also = understood.also.map(said);
-  return { ...said(understood.question), ...(also.length === 0 ? {} : { also }) };
+  const next = understood.next?.map(said);
+  return { ...said(understood.question), ...(also.length === 0 ? {} : { also }), ...(next && { next }) };
 }
 
 export async function askTyped<A extends Question['ask']>(

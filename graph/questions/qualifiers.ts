@@ -111,7 +111,7 @@ const rows: readonly Row[] = [
     read: ([a]) => ({ hours: toNumber(a!) }),
   },
   {
-    words: `(?:and )?(?:in|for|over|within|during|with|of|i have|having|lasting)? ?(?:only |about |the next |a period of |the course of )?${number} ?(?:weeks?|weekends?|wks?)(?: long)?`,
+    words: `(?:and )?(?:in|for|over|within|during|with|of|i have|having|lasting)? ?(?:only |about |the next |a period of |the course of )?${number} ?(?:weeks?|weekends?|wks?|weekly (?:sessions|meetings|chunks|parts))(?: long)?`,
     read: ([a]) => ({ weeks: toNumber(a!) }),
   },
   {

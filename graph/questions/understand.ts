@@ -5,19 +5,27 @@
 import type { Question, SubjectKind } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
 import { fold } from '../model/folding.ts';
+import { shorten } from '../model/shorten.ts';
 import { buildQuestion, type Resolved } from './build-question.ts';
 import { type Lookup, type Meaning, type Names, nameVariants } from './names.ts';
 import { nearestQuestions } from './nearest-questions.ts';
 import { readFreely } from './read-freely.ts';
 import { type ReadOptions, readQuestion } from './read-question.ts';
 import type { Ask, Reading } from './reading.ts';
+import type { Lookups } from './request/mentions.ts';
+import { isLongRequest, readRequest } from './request/read-request.ts';
 import { isKnownWord, isQuoted, wordsOf } from './sentence.ts';
 import { correctSpelling } from './spelling.ts';
 import { reversing } from './vocabulary.ts';
 
 export type Understanding =
-  /** `also`: what else the text might mean, less likely. */
-  | { readonly is: 'understood'; readonly question: Question; readonly also: readonly Question[] }
+  /** `also`: what else the text might mean, less likely. `next`: what else it asks for. */
+  | {
+      readonly is: 'understood';
+      readonly question: Question;
+      readonly also: readonly Question[];
+      readonly next?: readonly Question[];
+    }
   /** Names with several meanings that are as likely; the likeliest first. */
   | { readonly is: 'several'; readonly choices: readonly Question[] }
   | { readonly is: 'not-understood'; readonly why: string; readonly nearest: readonly Question[] };
@@ -64,6 +72,10 @@ export async function understand(text: string, names: Names, options: ReadOption
   const some = readings.slice(0, mostLookups);
   const found = (await first(readings, quick, names)) ?? (await first(some, exactly, names));
   if (found !== null) return chosen(found);
+  const request = isLongRequest(text)
+    ? await asRequest(text, { exactly, nearly: thorough, nearby: (name) => names.nearby(name) }, names, options)
+    : null;
+  if (request !== null && request.is !== 'not-understood') return request;
   const corrected = correctSpelling(text);
   const others = corrected === null ? [] : readQuestion(corrected, options).slice(0, mostLookups);
   const near =
@@ -73,9 +85,38 @@ export async function understand(text: string, names: Names, options: ReadOption
     (await first(some, nearly, names)) ??
     (await first(others, nearly, names)) ??
     (await first((await readFreely(text, quick, options)).slice(0, mostLookups), nearly, names));
-  return near === null
-    ? { is: 'not-understood', ...(await nearestQuestions(text, [...readings, ...others], quick, names)) }
-    : chosen(near);
+  if (near !== null) return chosen(near);
+  return request ?? { is: 'not-understood', ...(await nearestQuestions(text, [...readings, ...others], quick, names)) };
+}
+
+/** Null if the text asks for nothing that Stemma answers. */
+async function asRequest(
+  text: string,
+  lookups: Lookups,
+  names: Names,
+  options: ReadOptions,
+): Promise<Understanding | null> {
+  const parts = await readRequest(text, lookups, options);
+  const meant: (readonly Weighed[])[] = [];
+  for (const part of parts)
+    meant.push('reading' in part ? await questionsOf(part.reading, lookups.nearly, names, true) : []);
+  const likeliest = meant.flatMap((all) => [...all].sort((a, b) => b.weight - a.weight)[0]?.question ?? []);
+  const distinct = [...new Map(likeliest.map((question) => [JSON.stringify(question), question])).values()];
+  const [part] = parts;
+  if (part !== undefined && 'unknown' in part && part.unknown !== '') {
+    const nearby = (await names.nearby(part.unknown)).map((of): Question => ({ ask: 'paper', of }));
+    return {
+      is: 'not-understood',
+      why: `Nothing in this graph is called "${shorten(part.unknown)}".`,
+      nearest: [...distinct, ...nearby, { ask: 'subjects' }],
+    };
+  }
+  if (part === undefined || distinct.length === 0) return null;
+  if (!('reading' in part && part.isSure) || meant[0]!.length === 0) {
+    return { is: 'not-understood', why: 'Stemma is not sure what is asked.', nearest: distinct };
+  }
+  const main = chosen(meant[0]!);
+  return main.is === 'understood' && distinct.length > 1 ? { ...main, next: distinct.slice(1) } : main;
 }
 
 /** The first reading that holds. */
@@ -108,15 +149,16 @@ function chosen(questions: readonly Weighed[]): Understanding {
 }
 
 /** All questions that the reading can be, with what its names mean; none if a name means nothing that fits. */
-async function questionsOf(reading: Reading, lookup: Lookup, names: Names): Promise<Weighed[]> {
+async function questionsOf(reading: Reading, lookup: Lookup, names: Names, isName = false): Promise<Weighed[]> {
   const { ask, qualifiers } = reading;
   if (reading.of === undefined) return ask === 'subjects' ? [{ question: { ask }, weight: 0 }] : [];
   // "Papers by Lampart" can only mean an author, so nobody else is taken for a misspelt one.
   const isAuthor = reading.kinds?.join() === 'author';
   const of = isAuthor ? ((await names.author(reading.of)) ?? reading.of) : reading.of;
-  const subjects = await meaningsOf(of, lookup, reading.kinds, ask);
+  const subjects = await meaningsOf(of, lookup, reading.kinds, ask, isName);
   if (subjects.length === 0) return [];
-  const others = reading.and === undefined ? [undefined] : await meaningsOf(reading.and, lookup, undefined, ask);
+  const others =
+    reading.and === undefined ? [undefined] : await meaningsOf(reading.and, lookup, undefined, ask, isName);
   if (others.length === 0) return [];
   const variants = await qualified(qualifiers, lookup, names);
   return variants.flatMap((more) =>
@@ -134,9 +176,10 @@ async function meaningsOf(
   lookup: Lookup,
   kinds: readonly SubjectKind[] | undefined,
   ask: Ask,
+  isName = false,
 ): Promise<readonly Meaning[]> {
-  // One common word is a topic only where a topic is asked for.
-  const mayBeWord = asksOfTopics.includes(ask) || kinds?.includes('topic') === true;
+  // One common word is a topic only where a topic is asked for, or where it was found to be a name.
+  const mayBeWord = isName || asksOfTopics.includes(ask) || kinds?.includes('topic') === true;
   for (const variant of nameVariants(text)) {
     const fitting = (await lookup(variant.text)).filter(
       ({ subject: { kind }, isFromWords }) =>
@@ -151,7 +194,7 @@ async function meaningsOf(
 }
 
 /** Of a name that is a paper's and a topic's, these questions mean the topic. */
-const asksOfTopics: readonly Ask[] = ['plan', 'authors', 'subjects'];
+const asksOfTopics: readonly Ask[] = ['plan', 'authors', 'subjects', 'story'];
 
 function isUsual(ask: Ask, { kind }: Subject): boolean {
   return (kind === 'paper') !== asksOfTopics.includes(ask);

@@ -46,6 +46,8 @@ export interface Explorer {
   readonly adding: ReadonlySignal<string | null>;
   /** The reading list whose open lines are settled in the same place; null: none. */
   readonly settling: ReadonlySignal<string | null>;
+  /** The parts of the request in words that is being answered, the answered one first; null for other questions. */
+  readonly request: ReadonlySignal<readonly SaidQuestion[] | null>;
   /** The line that is read out to those who do not see the picture. */
   readonly announcement: ReadonlySignal<string>;
   /** What can be asked about a paper, by all kinds of questions. */
@@ -60,8 +62,8 @@ export interface Actions {
   goHome(): void;
   /** Asks a question; closes the open paper. */
   ask<Q extends Question>(question: Q): void;
-  /** Asks what the server understood; a question about one paper alone opens it. */
-  askSaid(asked: SaidQuestion): void;
+  /** Asks what the server understood; a question about one paper alone opens it. @param others the other parts of a request */
+  askSaid(asked: SaidQuestion, others?: readonly SaidQuestion[]): void;
   /** Opens a paper in the left column. The picture stays as it is. */
   openPaper(id: string): void;
   /** Opens a paper that was named: over the whole field when the picture does not show it. */
@@ -106,6 +108,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   const ringed = signal<readonly string[]>([]);
   const adding = signal<string | null>(null);
   const settling = signal<string | null>(null);
+  const request = signal<{ readonly parts: readonly SaidQuestion[]; readonly question: Question } | null>(null);
   const announcement = signal('');
   const loaders = {
     shown: createLoader<Shown>(),
@@ -199,13 +202,14 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       adding.value = null;
       go(step.withQuestion(state.peek(), asked));
     },
-    askSaid: (asked) => {
+    askSaid: (asked, others) => {
       const { question: understood } = asked;
       const [paper, second] = 'of' in understood ? (understood.of?.papers ?? []) : [];
       const isOnePaper = understood.ask === 'paper' && understood.of.kind === 'paper' && second === undefined;
       const next = kinds.map((kind) => kind.fromAsked?.(asked) ?? null).find((each) => each !== null);
       if (isOnePaper && paper !== undefined) actions.findPaper(paper);
       else if (next !== undefined) actions.ask(next);
+      request.value = others === undefined ? null : { parts: [asked, ...others], question: question.peek() };
     },
     openPaper: (id) => {
       const { question: asked } = state.peek();
@@ -283,6 +287,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     ringed,
     adding,
     settling,
+    request: computed(() => (request.value?.question === question.value ? request.value.parts : null)),
     announcement,
     examples: async (papers, abort) => {
       const found = await Promise.all(kinds.map((kind) => kind.example?.(papers, api, abort) ?? null));

@@ -14,6 +14,8 @@ import { meantPaper, movedTo, type Suggestion, suggestionsFor } from './suggesti
 /** Milliseconds without a key after which the server is asked. */
 const pause = 120;
 const mostPapers = 12;
+/** A longer text is a request, not a title. */
+const maxSearch = 400;
 
 export function SearchBox() {
   const { api, actions, offers } = useExplorer();
@@ -28,7 +30,7 @@ export function SearchBox() {
     const asked = text.peek();
     const [understood, papers] = await Promise.all([
       api.understand(asked, abort),
-      api.search(asked, mostPapers, abort),
+      asked.length > maxSearch ? [] : api.search(asked, mostPapers, abort),
     ]);
     const meant = meantPaper(understood);
     const isMissing = meant !== null && papers.every(({ id }) => id !== meant);
@@ -46,8 +48,8 @@ export function SearchBox() {
   const isCurrent = value !== null && value.asked === typed.value.trim();
   const suggestions = value?.groups.flatMap((group) => group.suggestions) ?? [];
   const isShown = isOpen.value && text.value !== '';
-  // A question that is not understood is answered with no other: the reader has to choose.
-  const marked = at.value ?? (value?.nothing === 'not-understood' ? null : 0);
+  // A guess is never run as if it were understood: the reader has to choose.
+  const marked = at.value ?? (value?.isGuess === true ? null : 0);
   // The picture shows what is suggested, before it is chosen.
   const pointed = isShown && marked !== null ? suggestions[marked] : undefined;
   const pointedId = pointed !== undefined && pointed.is !== 'question' ? pointed.paper.id : null;
@@ -67,7 +69,7 @@ export function SearchBox() {
     input.current?.blur();
     if (suggestion.is === 'paper') actions.findPaper(suggestion.paper.id);
     else if (suggestion.is === 'offer') actions.ask(suggestion.offer.question);
-    else actions.askSaid(suggestion.asked);
+    else actions.askSaid(suggestion.asked, suggestion.others);
   };
   const add = () => {
     close();

@@ -55,6 +55,9 @@ function Foot({ suggestions, text, isLoading, failure, add, again }: Omit<Props,
         {failure}
         {failure === null && nothing === 'not-here' && `“${text}” is not in this graph.`}
         {failure === null && nothing === 'not-understood' && 'This is not a question that Stemma knows.'}
+        {failure === null &&
+          nothing === 'not-sure' &&
+          'Stemma is not sure what you ask. Choose a question, or ask more briefly.'}
       </p>
       {failure !== null && (
         <button type="button" class="link-button" onClick={again}>

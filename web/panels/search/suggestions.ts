@@ -9,7 +9,8 @@ import type { Offer } from '../../state/question.ts';
 export type Suggestion =
   | { readonly is: 'paper'; readonly paper: Paper }
   | { readonly is: 'offer'; readonly paper: Paper; readonly offer: Offer }
-  | { readonly is: 'question'; readonly asked: SaidQuestion };
+  /** `others`: the other parts of a long request. */
+  | { readonly is: 'question'; readonly asked: SaidQuestion; readonly others?: readonly SaidQuestion[] };
 
 export interface SuggestionGroup {
   /** Null for the first one, which needs none. */
@@ -20,7 +21,9 @@ export interface SuggestionGroup {
 export interface Suggestions {
   readonly groups: readonly SuggestionGroup[];
   /** What is to be said when nothing fits; null when something does. */
-  readonly nothing: 'not-here' | 'not-understood' | null;
+  readonly nothing: 'not-here' | 'not-understood' | 'not-sure' | null;
+  /** The first suggestion is only offered: Enter does not take it. */
+  readonly isGuess?: true;
 }
 
 const mostOthers = 4;
@@ -36,19 +39,35 @@ export function suggestionsFor(
 
 /** Null for a text that is only a name. */
 function forQuestion(text: string, understood: Understood): Suggestions | null {
-  const isQuestion = ({ question }: SaidQuestion) => question.ask !== 'paper';
+  const isQuestion = ({ question }: SaidQuestion) => question.ask !== 'paper' || isRequest(text);
   if ('question' in understood && isQuestion(understood)) {
-    const { also = [], ...asked } = understood;
+    const { also = [], next = [], ...asked } = understood;
+    const parts = [asked, ...next];
+    const [main, ...others] = parts.map(
+      (part): Suggestion => ({
+        is: 'question',
+        asked: part,
+        ...(isRequest(text) || next.length > 0 ? { others: parts.filter((other) => other !== part) } : {}),
+      }),
+    );
     return {
-      groups: [...group(null, questions([asked])), ...group('Or did you mean', questions(also))],
+      groups: [
+        ...group(null, [main!]),
+        ...group('You also asked', others),
+        ...group('Or did you mean', questions(also)),
+      ],
       nothing: null,
     };
   }
   if ('choices' in understood && understood.choices.some(isQuestion)) {
     return { groups: group('Which do you mean?', questions(understood.choices)), nothing: null };
   }
-  if ('notUnderstood' in understood && looksLikeQuestion(text)) {
-    return { groups: group('The nearest questions', questions(understood.nearest)), nothing: 'not-understood' };
+  if ('notUnderstood' in understood && (looksLikeQuestion(text) || isRequest(text))) {
+    return {
+      groups: group('The nearest questions', questions(understood.nearest)),
+      nothing: isRequest(text) ? 'not-sure' : 'not-understood',
+      isGuess: true,
+    };
   }
   return null;
 }
@@ -87,7 +106,11 @@ function forName(
     // Two names that stand side by side: "paxos and raft".
     const pairs = 'notUnderstood' in understood ? understood.nearest.filter(({ question }) => 'and' in question) : [];
     const offered = [...sets, ...pairs];
-    return { groups: group(null, questions(offered)), nothing: offered.length === 0 ? 'not-here' : null };
+    return {
+      groups: group(null, questions(offered)),
+      nothing: offered.length === 0 ? 'not-here' : null,
+      ...(pairs.length > 0 ? { isGuess: true } : {}),
+    };
   }
   const offers = offersOf(first).map((offer): Suggestion => ({ is: 'offer', paper: first, offer }));
   const groups = [
@@ -117,6 +140,11 @@ function group(title: string | null, suggestions: readonly Suggestion[]): Sugges
 
 function isSet({ question }: SaidQuestion): boolean {
   return question.ask === 'paper' && question.of.kind !== 'paper';
+}
+
+/** Several sentences in the first or second person; a title or a citation has neither. */
+function isRequest(text: string): boolean {
+  return text.split(/\s+/).length > 8 && /\b(?:I|me|my|our|please|(?:can|could|would) you)\b(?!\.)/i.test(text);
 }
 
 function looksLikeQuestion(text: string): boolean {

@@ -1,7 +1,7 @@
 /** The tables of phrasings beside this file, read with the names of the bundled papers. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readBundledSystems } from '../../../../app/session.ts';
+import { readBundledConcepts, readBundledSystems } from '../../../../app/session.ts';
 import { type Engine, openEngine, type Question } from '../../../../graph/index.ts';
 import { sayQuestion } from '../../../../graph/questions/say-question.ts';
 import type { Understanding } from '../../../../graph/questions/understand.ts';
@@ -19,8 +19,14 @@ function rowsOf(file: string): [string, string][] {
 /** "descendants Paxos from=2010". */
 function inShort(understood: Understanding): string {
   if (understood.is !== 'understood') return understood.is === 'several' ? 'choice' : 'none';
-  const { ask, of, and, ...more } = understood.question as Question & { of?: { text: string }; and?: { text: string } };
-  const values = Object.entries(more).map(([name, value]) => `${name}=${value}`);
+  return [understood.question, ...(understood.next ?? [])].map(questionInShort).join(' then ');
+}
+
+function questionInShort(question: Question): string {
+  const { ask, of, and, ...more } = question as Question & { of?: { text: string }; and?: { text: string } };
+  const values = Object.entries(more).map(
+    ([name, value]) => `${name}=${name === 'include' ? value.map(({ text }) => text) : value}`,
+  );
   return [ask, of?.text, and === undefined ? undefined : `+ ${and.text}`, ...values].filter(Boolean).join(' ');
 }
 
@@ -31,7 +37,7 @@ function sorted(words: string): string {
 
 let engine: Engine;
 beforeAll(async () => {
-  engine = openEngine({ store: await bundledField(), systems: readBundledSystems() });
+  engine = openEngine({ store: await bundledField(), systems: readBundledSystems(), concepts: readBundledConcepts() });
   await engine.warmUp();
 });
 
@@ -43,7 +49,7 @@ function understand(text: string): Promise<Understanding> {
   return reading;
 }
 
-describe.each(['phrasings.txt', 'unseen-phrasings.txt'])('%s', (file) => {
+describe.each(['phrasings.txt', 'unseen-phrasings.txt', 'requests.txt'])('%s', (file) => {
   it.each(rowsOf(file))('"%s" is understood as: %s', async (text, expected) => {
     expect(expected.split(' / ').map(sorted)).toContain(sorted(inShort(await understand(text))));
   });

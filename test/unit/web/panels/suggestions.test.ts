@@ -92,7 +92,19 @@ describe('suggestions', () => {
     expect(both).toEqual({
       groups: [{ title: null, suggestions: [{ is: 'question', asked: compare }] }],
       nothing: null,
+      isGuess: true,
     });
+  });
+
+  it('run the main question of a request and offer its other part, but only offer a guess', () => {
+    const text = 'I am new to this field and my team uses Raft. What is it, and what builds on it?';
+    const about = { question: { ...builds.question, ask: 'paper' }, said: 'What is Raft about?' } as const;
+    expect(suggestionsFor(text, { ...about, next: [builds] }, [], offers).groups).toEqual([
+      { title: null, suggestions: [{ is: 'question', asked: about, others: [builds] }] },
+      { title: 'You also asked', suggestions: [{ is: 'question', asked: builds, others: [about] }] },
+    ]);
+    const guessed = suggestionsFor(text.replace('?', '.'), { ...noQuestion, nearest: [builds] }, [], offers);
+    expect(guessed).toMatchObject({ nothing: 'not-sure', isGuess: true });
   });
 
   it('find a paper by the beginnings of its words in any order, and by its identifier in an address', () => {
