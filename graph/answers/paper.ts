@@ -58,9 +58,27 @@ export const paper = z.strictObject(paperFields).meta({ id: 'Paper' });
 
 export type Paper = Answer<typeof paper>;
 
+const statement = z
+  .strictObject({
+    text: z.string(),
+    source: z
+      .enum(['model', 'abstract', 'pdf', 's2'])
+      .describe('Written by a language model, or quoted from the abstract or the text of its paper'),
+    papers: z.array(paper).describe('The papers that it rests on, or the one that it is quoted from'),
+  })
+  .meta({ id: 'Statement' });
+
+export const opening = z
+  .array(statement)
+  .exactOptional()
+  .describe('What the subject is; of two subjects, first how they differ. Absent where nothing is known');
+
+export type Statement = Answer<typeof statement>;
+
 export const paperDetails = z
   .strictObject({
     ...paperFields,
+    opening,
     publishedOn: z.string().nullable().describe('ISO date, as precise as known'),
     shortNames: z.array(z.string()),
     abstract: z.string().nullable(),

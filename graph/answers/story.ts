@@ -1,8 +1,7 @@
 /** How a topic, a cluster or the whole field developed. */
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
-import { opening } from './opening.ts';
-import { completeness, paper, scopeIfAny } from './paper.ts';
+import { completeness, opening, paper, scopeIfAny } from './paper.ts';
 import { step } from './paths.ts';
 import { subject } from './study.ts';
 

@@ -2,8 +2,7 @@
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
 import { entryKind } from './entry-parts.ts';
-import { opening } from './opening.ts';
-import { completeness, paper, scopeIfAny } from './paper.ts';
+import { completeness, opening, paper, scopeIfAny } from './paper.ts';
 
 export const subjectKinds = ['paper', 'topic', 'system', 'section', 'author'] as const;
 

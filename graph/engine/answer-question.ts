@@ -27,7 +27,7 @@ export interface Answers {
   path: PathsAnswer;
   subjects: ClustersAnswer;
   story: Story;
-  paper: Opened<PaperDetails> | Opened<Page<Paper>> | SystemsAnswer;
+  paper: PaperDetails | Opened<Page<Paper>> | SystemsAnswer;
 }
 
 export type Answer = Answers[Question['ask']];
@@ -81,8 +81,7 @@ const functions: { readonly [A in Question['ask']]: Handler<A> } = {
   subjects: (engine, { of }, signal) => engine.clusters(of === undefined ? {} : { of }, signal),
   paper: async (engine, { of, ...more }, signal) => {
     if (of.system !== undefined) return engine.systems(of, signal);
-    if (of.papers.length === 1 && of.kind !== 'author')
-      return engine.withOpening(await engine.paper(of.papers[0]!), [of]);
+    if (of.papers.length === 1 && of.kind !== 'author') return engine.paper(of.papers[0]!);
     const keep = (await narrowedBy(engine, more)) ?? (() => true);
     const papers = (await engine.storedPapers(of.papers)).filter(keep).slice(0, more.limit ?? usualPapers);
     return engine.withOpening({ items: papers.map((paper) => toPaper(paper, paper.counts)), next: null }, [of]);

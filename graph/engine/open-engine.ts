@@ -95,7 +95,10 @@ export function openEngine({
   const clusters = clusterTurns(store, clusterElsewhere, () => holder.save());
   return {
     store,
-    paper: (id) => paperDetails(store, id, library),
+    paper: async (id) => {
+      const details = await paperDetails(store, id, library);
+      return withOpening(details, [{ text: details.shortName ?? '', kind: 'paper', papers: [details.id] }]);
+    },
     storedPapers: (ids) => findPapers(store, ids),
     search: async (query, limit) =>
       (await searchPapers(store, query, limit)).map((paper) => toPaper(paper, paper.counts)),

@@ -18,8 +18,8 @@ export function sayQuestion(question: Question): string {
         : `What is the story of ${name(question.of)}?`;
     case 'subjects':
       return question.of === undefined
-        ? 'Which subjects are there?'
-        : `Which subjects are there in ${name(question.of)}?`;
+        ? 'Which clusters are there?'
+        : `Which clusters are there in ${name(question.of)}?`;
     case 'paper':
       return `${aboutPapers(question.of)}${narrowing(question)}?`;
     default:

@@ -3,8 +3,7 @@ import { z } from 'zod';
 import { clusters } from '../../graph/answers/clusters.ts';
 import { authors, comparison, systems } from '../../graph/answers/comparison.ts';
 import { lineage } from '../../graph/answers/lineage.ts';
-import { opening } from '../../graph/answers/opening.ts';
-import { paperDetails, paperPage } from '../../graph/answers/paper.ts';
+import { opening, paperDetails, paperPage } from '../../graph/answers/paper.ts';
 import { paths } from '../../graph/answers/paths.ts';
 import { question } from '../../graph/answers/question.ts';
 import { prerequisites, similar } from '../../graph/answers/reading.ts';
@@ -32,7 +31,7 @@ const answer = z
     clusters,
     comparison,
     lineage,
-    paperDetails.extend({ opening }),
+    paperDetails,
     paperPage.extend({ opening }),
     paths,
     plan,

@@ -18,7 +18,9 @@ test.beforeEach(async () => {
   await runCli(['demo', 'remove'], { home });
   server = await serve(home);
 });
-test.afterEach(async () => {
+test.afterEach(async ({ page }) => {
+  // An open page would report its failed requests.
+  await page.close();
   await server.stop();
   rmSync(home, { recursive: true, force: true });
 });

@@ -17,7 +17,8 @@ test.beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'stemma-growing-'));
   running = [];
 });
-test.afterEach(async () => {
+test.afterEach(async ({ page }) => {
+  await page.close();
   for (const stop of running) await stop();
   rmSync(home, { recursive: true, force: true });
 });

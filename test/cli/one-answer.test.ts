@@ -19,6 +19,7 @@ const inputs = {
   plan: { of: 'Raft', weeks: 2, hours: 4.5 },
   path: { from: 'Paxos', to: 'Raft', limit: 2 },
   'main-path': { from: 'Paxos', to: 'Raft', routes: 2, weights: 'splc' },
+  story: { of: 'Paxos', limit: 5 },
   compare: { of: 'Paxos', and: 'Raft', limit: 2 },
   systems: { of: 'Raft' },
   authors: { of: 'consensus', limit: 3 },

@@ -1,5 +1,5 @@
 /** The sentences that say what an answer is about, each with its origin. */
-import type { Statement } from '../../graph/answers/opening.ts';
+import type { Statement } from '../../graph/answers/paper.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
 import { statementOrigin, statementText } from '../../graph/model/statement-words.ts';
 import { useExplorer } from '../state/context.ts';

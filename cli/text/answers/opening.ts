@@ -1,5 +1,5 @@
 /** What the subject of an answer is, before the answer. */
-import type { Statement } from '../../../graph/answers/opening.ts';
+import type { Statement } from '../../../graph/answers/paper.ts';
 import { labelOf } from '../../../graph/index.ts';
 import { statementOrigin, statementText } from '../../../graph/model/statement-words.ts';
 

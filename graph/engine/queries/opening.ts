@@ -1,5 +1,5 @@
 /** Says what the subjects of an answer are: from the bundled concepts, else in the words of a paper. */
-import type { Statement } from '../../answers/opening.ts';
+import type { Statement } from '../../answers/paper.ts';
 import type { Subject } from '../../answers/study.ts';
 import { findDefinition } from '../../model/definition.ts';
 import { nameVariants } from '../../questions/names.ts';

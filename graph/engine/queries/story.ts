@@ -51,7 +51,7 @@ export async function storyOf(
       )
       .map(([paper, weight]) => {
         const cited = (1 + renown(graph, facts, paper)) * growth ** ((graph.years[paper]! - 2000) / 10);
-        return [paper, Math.sqrt(weight * cited * (isLandmark(paper) ? landmarkBonus : 1))];
+        return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** 0.7];
       }),
   );
   const { main, links } = storyLine(graph, facts, worth, limit);

@@ -33,7 +33,7 @@ const choice = 5;
 /** The part of the story that the main path may take. */
 const mainShare = 2 / 3;
 /** A step must weigh this part of a usual paper's worth to lengthen the main path. */
-const stepCost = 0.45;
+const stepCost = 0.55;
 /** Points of descent that halve a link's strength. */
 const halving = 4;
 
@@ -92,11 +92,13 @@ function heaviestPath(links: Links, worth: Worth, maxSteps: number, cost: number
 function keyRoutes(links: Links, chosen: Set<number>, worth: Worth, limit: number): StoryLink[] {
   const added: StoryLink[] = [];
   const all = [...links.values()].flat();
+  // Ten variants of one paper tell less than a few, and what came of them.
+  const crowding = ({ cited }: StoryLink): number => 1 + added.filter((link) => link.cited === cited).length / 3;
   while (chosen.size < limit) {
     const [best] = all
       .filter(({ citing, cited }) => chosen.has(citing) !== chosen.has(cited))
       .map((link) => ({ link, paper: chosen.has(link.cited) ? link.citing : link.cited }))
-      .map((each) => ({ ...each, weight: worth.get(each.paper)! * (1 + each.link.strength) }))
+      .map((each) => ({ ...each, weight: (worth.get(each.paper)! * (1 + each.link.strength)) / crowding(each.link) }))
       .sort((a, b) => b.weight - a.weight);
     if (best === undefined) break;
     chosen.add(best.paper);

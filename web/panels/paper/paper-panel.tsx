@@ -6,6 +6,7 @@ import type { ApiError } from '../../api/request.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, factsLine } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
+import { Opening } from '../opening.tsx';
 import { Leans } from './leans.tsx';
 import { Listings } from './listings.tsx';
 import { PaperActions } from './paper-actions.tsx';
@@ -34,6 +35,7 @@ export function PaperPanel() {
           {value.addsSource !== undefined && <small class="muted"> ({summaryOrigins[value.addsSource]})</small>}
         </p>
       )}
+      <Opening of={value} />
       <PaperActions details={value} />
       {!isSystemId(value.id) && (
         <>

@@ -33,7 +33,6 @@ export function ComparePanel({ question, answer }: Shown<CompareQuestion, Compar
     <>
       <WayBack />
       <Sentence question={question} answer={answer} />
-      {part === null && <Opening of={answer} />}
       {part === null ? (
         <Overview question={question} answer={answer} />
       ) : (
@@ -78,7 +77,8 @@ interface ComparedProps {
   readonly answer: Comparison;
 }
 
-function Sentence({ question, answer: { of, and, says } }: ComparedProps) {
+function Sentence({ question, answer }: ComparedProps) {
+  const { of, and, says } = answer;
   const { actions } = useExplorer();
   return (
     <>
@@ -87,6 +87,7 @@ function Sentence({ question, answer: { of, and, says } }: ComparedProps) {
         and{' '}
         <NameField label="The second" value={and.text} choose={(name) => actions.ask(compareOf(question.of, name))} />
       </Heading>
+      {question.part === null && <Opening of={answer} />}
       <p>{says}</p>
     </>
   );

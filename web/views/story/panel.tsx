@@ -20,7 +20,8 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
   const ids = answer.papers.map(({ id }) => id);
   const papers = answer.papers.map((paper) => ({
     paper,
-    says: reasonsOf(answer, paper.id).join('. ') || (summaryInWords(paper) ?? null),
+    says:
+      [reasonsOf(answer, paper.id)[0], summaryInWords(paper)].filter((part) => part !== undefined).join('. ') || null,
   }));
   const others = clusters.value.filter(({ number }) => number !== question.of);
   return (
@@ -37,7 +38,7 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
           <p class="muted">
             {ids.length} of {count(answer.among, 'paper')}, oldest first; {answer.main.length} lie on the main path.
           </p>
-          <p class="button-row">
+          <p class="button-row story-actions">
             <CopyBibtex ids={ids} />
             <SelectAll ids={ids} />
           </p>
