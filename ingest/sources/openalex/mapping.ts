@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { type Identifiers, parseArxivId } from '../../../graph/model/identifiers.ts';
 import type { PaperType, ReaderNotes } from '../../../graph/model/paper.ts';
-import type { SourceReference } from '../../evidence.ts';
+import type { SourceRecord } from '../../evidence.ts';
 import type { MappedRecord } from '../shared/api-source.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
@@ -80,37 +80,35 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
   const title = plainText(data.title ?? data.display_name);
   if (title === null) return dropped(drops, id, 'no-title');
   const key = `${sourceName}:${id}`;
-  const references = mapReferences(data, key, drops);
+  const references = citedIds(data, drops);
   const year = plausibleYear(data.publication_year, context);
   // The first of January is what is written when only the year is known.
   const date = data.publication_date?.endsWith('-01-01') === true ? null : preciseDate(data.publication_date, year);
-  return {
-    record: {
-      key,
-      source: sourceName,
-      title,
-      authors: data.authorships.flatMap(({ author, raw_author_name }) =>
-        toAuthor(printedName(author?.display_name, raw_author_name), author?.orcid),
-      ),
-      year,
-      publishedOn: date,
-      venue: plainText(data.primary_location?.source?.display_name ?? data.primary_location?.raw_source_name),
-      type: types[data.type ?? ''] ?? 'document',
-      abstract: abstractOf(data.abstract_inverted_index),
-      identifiers: identifiersOfWork(data, id),
-      url: data.best_oa_location?.pdf_url ?? data.best_oa_location?.landing_page_url ?? null,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: references === null ? 'unknown' : references.length > 0 ? 'known' : 'none-reported',
-      reportedReferenceCount:
-        references === null || references.length === 0 ? null : (data.referenced_works_count ?? null),
-      ...(data.is_retracted === true ? { retracted: true as const } : {}),
-      ...citationCount(data.cited_by_count),
-      ...printOf(data),
-      ...topicsOf(data),
-    },
-    ...(references === null ? {} : { references }),
+  const record: SourceRecord = {
+    key,
+    source: sourceName,
+    title,
+    authors: data.authorships.flatMap(({ author, raw_author_name }) =>
+      toAuthor(printedName(author?.display_name, raw_author_name), author?.orcid),
+    ),
+    year,
+    publishedOn: date,
+    venue: plainText(data.primary_location?.source?.display_name ?? data.primary_location?.raw_source_name),
+    type: types[data.type ?? ''] ?? 'document',
+    abstract: abstractOf(data.abstract_inverted_index),
+    identifiers: identifiersOfWork(data, id),
+    url: data.best_oa_location?.pdf_url ?? data.best_oa_location?.landing_page_url ?? null,
+    shortNames: [],
+    provenance: null,
+    referencesStatus: references === null ? 'unknown' : references.length > 0 ? 'known' : 'none-reported',
+    reportedReferenceCount:
+      references === null || references.length === 0 ? null : (data.referenced_works_count ?? null),
+    ...(data.is_retracted === true ? { retracted: true as const } : {}),
+    ...citationCount(data.cited_by_count),
+    ...printOf(data),
+    ...topicsOf(data),
   };
+  return references === null ? { record } : withReferences(record, references.join(' '));
 }
 
 /** OpenAlex: an author's profile may have the name in another script than the paper prints. */
@@ -124,7 +122,7 @@ function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
 }
 
 /** Only ids, sorted by id: the order of the paper's list is lost. What they are called is looked up by who needs it. */
-function mapReferences({ referenced_works }: Work, key: string, drops: Drop[]): SourceReference[] | null {
+function citedIds({ referenced_works }: Work, drops: Drop[]): string[] | null {
   if (referenced_works === null) return null;
   const ids = new Set<string>();
   for (const link of referenced_works) {
@@ -132,16 +130,26 @@ function mapReferences({ referenced_works }: Work, key: string, drops: Drop[]): 
     if (id === null || id === sink) drops.push({ what: link, reason: id === null ? 'empty-reference' : 'sink' });
     else ids.add(id);
   }
-  return [...ids].map((id, at) => ({
-    record: key,
-    order: at + 1,
-    raw: `https://openalex.org/${id}`,
-    title: null,
-    authors: [],
-    year: null,
-    venue: null,
-    identifiers: { openalex: id },
-  }));
+  return [...ids];
+}
+
+/** Makes the references when they are read: a run holds thousands of lists, and the ids take a tenth of the memory. */
+function withReferences(record: SourceRecord, ids: string): MappedRecord {
+  return {
+    record,
+    get references() {
+      return (ids === '' ? [] : ids.split(' ')).map((id, at) => ({
+        record: record.key,
+        order: at + 1,
+        raw: `https://openalex.org/${id}`,
+        title: null,
+        authors: [],
+        year: null,
+        venue: null,
+        identifiers: { openalex: id },
+      }));
+    },
+  };
 }
 
 function identifiersOfWork(data: Work, id: string): Identifiers {

@@ -30,7 +30,8 @@ export abstract class ApiSource implements MetadataSource {
   protected readonly context: MappingContext;
   readonly #records = new Map<string, SourceRecord>();
   readonly #byKey = new Map<LookUpKey, Set<string>>();
-  readonly #references = new Map<string, readonly SourceReference[]>();
+  /** Holds the owner of each list, which may make it only when it is read. */
+  readonly #references = new Map<string, Pick<MappedRecord, 'references'>>();
   readonly #asked = new Set<LookUpKey>();
   readonly #problems: SourceProblem[] = [];
   readonly #drops = new Map<string, number>();
@@ -65,12 +66,12 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   async references(recordKey: string, signal?: AbortSignal): Promise<readonly SourceReference[]> {
-    const known = this.#references.get(recordKey);
+    const known = this.#references.get(recordKey)?.references;
     if (known !== undefined) return known;
     const record = this.#records.get(recordKey);
     if (record === undefined || !this.capabilities.references) return [];
     await this.fetchReferences([record], signal);
-    return this.#references.get(recordKey) ?? [];
+    return this.#references.get(recordKey)?.references ?? [];
   }
 
   async searchTitle(_query: TitleQuery, _limit: number, _signal?: AbortSignal): Promise<readonly SourceRecord[]> {
@@ -151,13 +152,14 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   /** @param forKey the key that was asked for, which becomes an alias unless the record has it */
-  protected remember({ record: given, references }: MappedRecord, forKey?: LookUpKey): SourceRecord {
+  protected remember(work: MappedRecord, forKey?: LookUpKey): SourceRecord {
+    const given = work.record;
     const record = withAliases(given, [
       ...(this.#records.get(given.key)?.aliases ?? []),
       ...(forKey === undefined ? [] : [forKey]),
     ]);
     this.#records.set(record.key, record);
-    if (references !== undefined) this.rememberReferences(record.key, references);
+    if (work.references !== undefined) this.#references.set(record.key, work);
     // Not under the aliases that it came with: those are other versions, with records of their own.
     for (const key of [...identifierKeys(record.identifiers), ...(forKey === undefined ? [] : [forKey])]) {
       const known = this.#byKey.get(key);
@@ -168,7 +170,7 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   protected rememberReferences(recordKey: string, references: readonly SourceReference[]): void {
-    this.#references.set(recordKey, references);
+    this.#references.set(recordKey, { references });
   }
 
   protected note(drops: readonly Drop[]): void {
