@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path';
 import { bundledConcepts, bundledQuestions, bundledSystems } from '../data/index.ts';
 import {
   type Concept,
-  type Engine,
   type EngineOptions,
   type GraphStore,
   isStemmaError,
@@ -157,7 +156,7 @@ export function openConfiguredEngine(
   config: Config,
   { graph, library }: { readonly graph: GraphStore; readonly library: Library | null },
   options: Pick<EngineOptions, 'clusterElsewhere'> = {},
-): Engine {
+): ReturnType<typeof openEngine> {
   const engine = openEngine({
     ...options,
     systems: readBundledSystems(),

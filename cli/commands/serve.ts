@@ -59,7 +59,7 @@ async function serveWorkspace(config: Config, opened: Opened, ingests: PQueue): 
   const worker = clusterInWorker(config);
   const engine = openConfiguredEngine(config, opened, { clusterElsewhere: worker.cluster });
   const run = runInProcess(config, process.argv[1]!);
-  const jobs = new Jobs((task, options) => ingests.add(() => run(task, options)));
+  const jobs = new Jobs((task, options) => ingests.add(() => engine.whileChanging(() => run(task, options))));
   const ended = new AbortController();
   const close = async () => {
     ended.abort();

@@ -55,6 +55,9 @@ import { prerequisitesOf } from './queries/study/prerequisites.ts';
 import { subgraphOf } from './queries/subgraph.ts';
 import { systemsBuiltOn } from './queries/systems.ts';
 
+/** For whoever changes the store while others ask. */
+export type ChangingEngine = Engine & Pick<GraphHolder, 'whileChanging'>;
+
 export function openEngine({
   store,
   snapshotDir,
@@ -66,7 +69,7 @@ export function openEngine({
   topicQuestions,
   clusterElsewhere,
   library,
-}: EngineOptions): Engine {
+}: EngineOptions): ChangingEngine {
   const snapshot = snapshotDir === undefined ? undefined : openSnapshotFile(store, snapshotDir, onWarning);
   const holder = new GraphHolder(store, snapshot, { maxCitations, scopeLimits });
   /** Of the whole collection. */
@@ -83,7 +86,7 @@ export function openEngine({
   };
   const things = new VersionCache<NamedThings>(1);
   const namesOfGraph = async (signal: AbortSignal | undefined): Promise<GraphNames> => {
-    const version = await store.version();
+    const version = await holder.version();
     const named = await things.get(version, '', async () => {
       const names = await holder.names();
       return NamedThings.of(store, await systemsIn({ version }), names);
@@ -221,6 +224,7 @@ export function openEngine({
     list: (id) => listWithEntries(store, id, library),
     stats: () => statsOf(store),
     warmUp: () => holder.warmUp(),
+    whileChanging: (change) => holder.whileChanging(change),
     close: async () => {
       await holder.close();
       await store.close();

@@ -53,6 +53,18 @@ export async function followChanges(store: GraphStore, held: HeldGraph, version:
   return { ...held, graph, known: { ...described, strength: strength.arrays }, version, mark };
 }
 
+/** Whether no paper of these arrays was removed from the store or merged since. False when the store cannot tell. */
+export async function hasAllPapers(
+  store: GraphStore,
+  { graph, version }: Pick<HeldGraph, 'graph' | 'version'>,
+): Promise<boolean> {
+  if ((await store.version()) === version) return true;
+  const held = (await store.changedSince(version))?.filter((id) => graph.ids.numberOf(id) !== undefined);
+  if (held === undefined) return false;
+  const now = await store.resolve(held);
+  return held.every((id) => now.get(id) === id);
+}
+
 function isHeld(graph: CitationGraph, { citing, cited }: Expansion['citations'][number]): boolean {
   const [newer, older] = [graph.ids.numberOf(citing), graph.ids.numberOf(cited)];
   const rows = { offsets: graph.referenceOffsets, targets: graph.referenceTargets };

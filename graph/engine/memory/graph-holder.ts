@@ -8,7 +8,7 @@ import { timesCited } from '../../lineage/arrays/citation-graph.ts';
 import type { WordIndex } from '../../lineage/facts/title-words.ts';
 import { isStemmaError, StemmaError } from '../../model/errors.ts';
 import type { GraphStore, StoreStats } from '../../store/graph-store.ts';
-import { followChanges } from './follow-changes.ts';
+import { followChanges, hasAllPapers } from './follow-changes.ts';
 import { fitsStore, type HeldGraph, readHeldGraph } from './held-graph.ts';
 import { toFacts } from './load-facts.ts';
 import { type LoadedGraph, StaleGraphError } from './loaded-graph.ts';
@@ -44,6 +44,8 @@ export class GraphHolder {
   #loaded: LoadedGraph | undefined;
   #loading: Promise<LoadedGraph> | undefined;
   #held: HeldGraph | undefined;
+  /** Calls of `whileChanging` that are under way. */
+  #changes = 0;
   #saving: { readonly save: () => void; readonly timer: NodeJS.Timeout } | undefined;
 
   constructor(store: GraphStore, snapshot: SnapshotFile | undefined, options: HolderOptions) {
@@ -60,6 +62,37 @@ export class GraphHolder {
     return { papers: graph.paperCount, citations: graph.citationCount };
   }
 
+  /**
+   * Runs work that changes the store, and ends when the arrays have its changes. Until then, questions do not wait for new
+   * arrays: they are answered from the former ones, unless they are about a new paper or papers were removed.
+   */
+  async whileChanging<T>(change: () => Promise<T>): Promise<T> {
+    this.#changes++;
+    try {
+      return await change();
+    } finally {
+      if (this.#loaded !== undefined) await this.#catchUp();
+      this.#changes--;
+    }
+  }
+
+  /** The version of the store that a question would be answered from now. */
+  async version(): Promise<number> {
+    return this.#meanwhile()?.version ?? this.#store.version();
+  }
+
+  /** During `whileChanging`, the arrays as they are. Starts to bring them up to date. */
+  #meanwhile(): LoadedGraph | undefined {
+    if (this.#changes === 0 || this.#loaded === undefined) return undefined;
+    if (this.#loading === undefined) void this.#catchUp();
+    return this.#loaded;
+  }
+
+  /** Ignores failures: the next question that has to wait reports them. */
+  async #catchUp(): Promise<void> {
+    await this.warmUp().catch(() => {});
+  }
+
   /** Whether the whole graph is small enough to be held. */
   async isHeld(): Promise<boolean> {
     return !this.#isTooLarge(await this.#sizeAt(await this.#store.version()));
@@ -67,7 +100,7 @@ export class GraphHolder {
 
   /** What papers are called; of a graph that is not held, from the store. */
   async names(): Promise<NamedPapers> {
-    return (await this.isHeld()) ? (await this.#whole()).names() : readNamedPapers(this.#store);
+    return (await this.isHeld()) ? (this.#meanwhile() ?? (await this.#whole())).names() : readNamedPapers(this.#store);
   }
 
   /** The words of all papers, if they are held and not older than that version. Loads nothing. */
@@ -127,6 +160,17 @@ export class GraphHolder {
     answer: (loaded: LoadedGraph) => Promise<T>,
     signal: AbortSignal | undefined,
   ): Promise<T> {
+    const former = this.#meanwhile();
+    if (former !== undefined) {
+      signal?.throwIfAborted();
+      try {
+        const result = await answer(former);
+        if (await hasAllPapers(this.#store, former)) return result;
+      } catch (error) {
+        // The question may be about what has changed: then it waits.
+        if (!(error instanceof StaleGraphError) && (await this.#store.version()) === former.version) throw error;
+      }
+    }
     for (let attempt = 1; ; attempt++) {
       try {
         const loaded = await this.#graphFor(need, signal);

@@ -1,5 +1,5 @@
 /** What a reader waits for after a paper was added to the graph, and after it went again. */
-import type { Engine } from '../../../graph/engine/engine.ts';
+import type { ChangingEngine } from '../../../graph/engine/open-engine.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { GraphChanges } from '../../../graph/store/graph-store.ts';
 import { aboutPapers, aboutTopics, type Subjects } from './questions.ts';
@@ -22,7 +22,7 @@ const arrived: StoredPaper = {
 };
 
 export async function askAfterChanges(
-  engine: Engine,
+  engine: ChangingEngine,
   subjects: Subjects,
   measure: (question: string, ask: () => Promise<unknown>) => Promise<void>,
 ): Promise<void> {
@@ -36,5 +36,9 @@ export async function askAfterChanges(
     await measure(`${change}: the first tree`, () => aboutPapers['family tree down']!(engine, subjects, 1));
     await measure(`${change}: the first plan`, () => aboutPapers['plan of a paper']!(engine, subjects, 1));
     await measure(`${change}: the first name`, () => aboutTopics['meanings of a name']!(engine, subjects, 1));
+  }
+  for (const [change, content] of Object.entries(changes)) {
+    await measure(`${change} in a job: the job`, () => engine.whileChanging(() => engine.store.apply(content)));
+    await measure(`${change} in a job: the first tree`, () => aboutPapers['family tree down']!(engine, subjects, 1));
   }
 }

@@ -1,5 +1,6 @@
 import { readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { type Engine, type GraphStore, openEngine } from '../../../../graph/index.ts';
 import { graphList } from '../../../support/store-fixtures.ts';
@@ -38,6 +39,65 @@ function watched(store: GraphStore, between: () => Promise<void> = async () => {
   };
   return watch;
 }
+
+/** An engine with loaded arrays, whose next load cannot end before `release` is called. */
+async function withHeldBackLoad() {
+  const store = await storeWith(smallGraph);
+  const engine = openEngine({ store });
+  await engine.warmUp();
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const markOf = store.markOf.bind(store);
+  store.markOf = (version) => released.then(() => markOf(version));
+  return { store, engine, release };
+}
+
+describe('during a change that the engine was told of', () => {
+  it('questions do not wait for the new arrays, and the change ends only when these are loaded', async () => {
+    const { store, engine, release } = await withHeldBackLoad();
+    const before = await descendantsOf(engine, parliament);
+    let isOver = false;
+    const applied = store.apply(arrival);
+    const change = engine.whileChanging(() => applied).finally(() => (isOver = true));
+    await applied;
+    expect(await descendantsOf(engine, parliament)).toEqual(before);
+    expect(await engine.meanings('Paxos')).not.toEqual([]);
+    expect(isOver).toBe(false);
+    release();
+    expect(await change).toBe(await applied);
+    store.markOf = () => Promise.reject(new Error('Loaded again.'));
+    expect(await descendantsOf(engine, parliament)).toContain(epaxos.id);
+  });
+
+  it('a question waits if it names a new paper or a paper was removed', async () => {
+    const { store, engine, release } = await withHeldBackLoad();
+    await engine.whileChanging(async () => {
+      await store.apply({ ...arrival, removePapers: [raft] });
+      const answers = Promise.all([descendantsOf(engine, epaxos.id), descendantsOf(engine, parliament)]);
+      await setImmediate();
+      release();
+      const [ofNew, ofOld] = await answers;
+      expect(ofNew).toEqual([]);
+      expect(ofOld).toContain(epaxos.id);
+      expect(ofOld).not.toContain(raft);
+    });
+  });
+
+  it('what was stored before a failure is seen afterwards, and so are later changes', async () => {
+    const { store, engine, release } = await withHeldBackLoad();
+    release();
+    const failing = () => store.apply(arrival).then(() => Promise.reject(new Error('Stopped.')));
+    await expect(engine.whileChanging(failing)).rejects.toThrow('Stopped.');
+    expect(await descendantsOf(engine, parliament)).toContain(epaxos.id);
+    await store.apply({
+      papers: [storedPaper({ id: 'later' })],
+      citations: [{ ...arrival.citations[0]!, citing: 'later' }],
+    });
+    expect(await descendantsOf(engine, parliament)).toContain('later');
+  });
+});
 
 describe('the arrays', () => {
   it('follow what another writer of the same file does', async () => {
