@@ -13,7 +13,7 @@ import { readFreely } from './read-freely.ts';
 import { type ReadOptions, readQuestion } from './read-question.ts';
 import type { Ask, Reading } from './reading.ts';
 import type { Lookups } from './request/mentions.ts';
-import { isLongRequest, readRequest } from './request/read-request.ts';
+import { isLongRequest, maxRequestWords, readRequest } from './request/read-request.ts';
 import { isKnownWord, isQuoted, wordsOf } from './sentence.ts';
 import { correctSpelling } from './spelling.ts';
 import { reversing } from './vocabulary.ts';
@@ -96,6 +96,13 @@ async function asRequest(
   names: Names,
   options: ReadOptions,
 ): Promise<Understanding | null> {
+  if (wordsOf(text).length > maxRequestWords) {
+    return {
+      is: 'not-understood',
+      why: `A request may have ${maxRequestWords} words.`,
+      nearest: [{ ask: 'subjects' }],
+    };
+  }
   const parts = await readRequest(text, lookups, options);
   const meant: (readonly Weighed[])[] = [];
   for (const part of parts)

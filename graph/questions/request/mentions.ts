@@ -106,6 +106,7 @@ function lookupFor(words: readonly Word[], start: number, end: number, search: S
   const part = words.slice(start, end);
   const [first, last] = [part[0]!, part.at(-1)!];
   if (part.some(isQuoted)) return part.length === 1 ? search.nearly : undefined;
+  if (part.length > maxPhraseWords && !/^\W*\p{Lu}/u.test(first.text)) return undefined;
   const isTitle = part.length > 1 && /^\W*\p{Lu}/u.test(first.text) && isMarked(words, end - 1);
   if (isTitle && first.folded !== 'i' && !(isOwnWord(first) && isOwnWord(last))) return search.exactly;
   if (/^\d/.test(first.folded) || !isOwnWord(first) || !isOwnWord(last)) return undefined;

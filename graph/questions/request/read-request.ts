@@ -23,7 +23,7 @@ interface ScoredClause extends Clause {
 }
 
 /** Longer texts are refused; each word costs some look-ups. */
-const maxWords = 200;
+export const maxRequestWords = 200;
 /** A shorter single clause is the grammar's, which knows every word of it. */
 const minWords = 13;
 /** An intent is sure from this probability. */
@@ -36,13 +36,18 @@ const restricting =
 
 export function isLongRequest(text: string): boolean {
   const clauses = clausesOf(text);
-  return clauses.length > 1 || (clauses[0]?.words.length ?? 0) >= minWords;
+  const words = clauses.flatMap((clause) => clause.words);
+  const isPersonal = words.some(({ folded }) => /^(?:i|me|my|our|please)$/.test(folded));
+  // A pasted title or citation may sound like a question.
+  const long = words.filter(({ folded }) => folded.length > 4);
+  const isTitle = long.filter((word) => /^\p{Lu}/u.test(word.text)).length > 0.7 * long.length;
+  const isAsking = isPersonal || (!isTitle && clauses.some(({ isRequest }) => isRequest));
+  return isAsking && (clauses.length > 1 || words.length >= minWords);
 }
 
 /** The main question first. Empty if nothing is asked that Stemma answers. */
 export async function readRequest(text: string, lookups: Lookups, options: ReadOptions): Promise<Part[]> {
   const clauses = clausesOf(text);
-  if (clauses.flatMap(({ words }) => words).length > maxWords) return [];
   const { score, usage } = await intentModel();
   const all: ScoredClause[] = [];
   for (const { words, isRequest } of clauses) {

@@ -66,3 +66,7 @@ describe.each(['phrasings.txt', 'unseen-phrasings.txt', 'requests.txt'])('%s', (
     }
   });
 });
+
+it('names the limit of a request that is too long', async () => {
+  expect(await understand('What should I read? '.repeat(51))).toMatchObject({ why: 'A request may have 200 words.' });
+});
