@@ -11,7 +11,7 @@ const ownWork = /\b(?:we|our|ours|(?:this|the (?:present|current)) (?:paper|work
 const descent =
   /\b(?:based (?:up)?on|buil(?:ds?|t|ding) (?:up)?on|exten(?:d\w*|sion)|inspir\w+|adapt(?:s|ed)?|adopt\w*|borrow\w*|derive[sd]? from|generali[sz]\w+|improve[sd]? (?:up)?on|modif(?:y|ie[sd])|(?:variant|version) of|(?<!the |as )follow(?:s|ed|ing)?(?![ -]up| by))\b/gi;
 const otherRelation =
-  /\b(?:unlike|(?<!would )like|in contrast|contrasts|differs?|different from|similar(?:ly)? to|resembles?|as in|us(?:es?(?! of)|ing)|(?<=\bwe (?:\w+ )?)used|employ\w*|appl(?:y|ie[sd])|rel(?:y|ie[sd]) on|leverag\w+|implement(?:s|ed)?|compare[sd]?|outperforms?|(?:consistent|agrees?|in line|in agreement) with|confirm\w*|(?<=\bwe )replicated?)\b/gi;
+  /\b(?:unlike|(?<!would )like|in contrast|contrasts|differs?|different from|similar(?:ly)? to|resembles?|as in|us(?:es?(?! of)|ing)|(?<=\bwe (?:\w+ )?)used|employ\w*|appl(?:y|ie[sd])|rel(?:y|ie[sd]) on|leverag\w+|implement(?:s|ed)?|compare[sd]?|outperforms?|(?:consistent|agrees?|in line|in agreement) with|(?<=\b(?:we|results?|findings?|data|study) (?:\w+ )?)confirm\w*|(?<=\bwe )replicated?)\b/gi;
 /** Captions, formulas, and two sentences that ran together. */
 const debris =
   /^(?:Fig(?:ure|\.)|Table) \d+[:.]|: (?:Definition|Theorem|Lemma) \d|[=≤≥∈^]|(?:\p{Ll}{4}|[)\]])\. \S|\] (?:The|We|In)\b/u;

@@ -32,6 +32,7 @@ test("takes the citing paper's own name for 'we'", () => {
 test.each([
   'We use three categories of towns, but growth is more complex than that [4].',
   'Older systems [2] use two levels of isolation; we ask when the stronger is needed.',
+  'We listed eight cases of a confirmed diagnosis to allow for bias [4].',
   'We study why the use of ferries [4] has declined in small towns.',
 ])('does not quote a relation to something else in "%s"', (text) => {
   expect(chooseQuote([{ text, citedAt: text.indexOf('[') }])).toBeUndefined();
