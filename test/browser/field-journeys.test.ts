@@ -9,9 +9,9 @@ import { walkOnCopies } from './walk-journeys.ts';
 test.skip(process.env.STEMMA_CORPUS === undefined, 'STEMMA_CORPUS is not set');
 
 const folder = join(process.env.STEMMA_CORPUS ?? '', 'fields', 'ptsd');
-const root = { id: 'openalex:W2469845789', typed: 'risk, coping and PTSD symptom trajectories', label: 'Feder 2016' };
+const root = { id: 'openalex:W2469845789', typed: 'Feder 2016', label: 'Feder 2016' };
 const goal = { id: 'openalex:W3093733773', typed: 'polygenic prediction of PTSD trajectories', label: 'Waszczuk 2020' };
-const heir = { id: 'openalex:W3030052793', typed: 'local disaster recovery workers following', label: 'Sakuma 2020' };
+const heir = { id: 'openalex:W3030052793', typed: 'Sakuma 2020', label: 'Sakuma 2020' };
 const unclearLine = '- Kessler: Posttraumatic Stress Disorder in the Comorbidity Survey\n';
 
 walkOnCopies(
