@@ -3,10 +3,9 @@
  * runs) on random graphs with as many citations a paper as the bundled one, the size of what a first visit loads, and what
  * `web-page.ts` measures in a browser (`--no-browser` leaves that out).
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { resolve } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { type StemmaPaper, stemmaRows } from '../../graph/layout/stemma-rows.ts';
 import { type FieldPaper, fieldLayout } from '../../web/layouts/field-layout.ts';
 import { type StemmaInput, stemmaLayout } from '../../web/layouts/stemma-layout.ts';
@@ -108,11 +107,13 @@ for (const count of [90, 500]) {
 const built = resolve('dist/web/assets');
 // The other chunks come with the first question that needs them.
 const first = readFileSync(resolve('dist/web/index.html'), 'utf8');
-for (const ending of ['.js', '.css']) {
-  const bytes = readdirSync(built)
-    .filter((name) => name.endsWith(ending) && first.includes(name))
-    .reduce((sum, name) => sum + gzipSync(readFileSync(resolve(built, name))).length, 0);
-  print(`first load, ${ending} gzip`, bytes / 1000, 'kB', '200 together');
+const files = readdirSync(built).filter((name) => first.includes(name));
+for (const [ending, encoding] of [
+  ['.gz', 'gzip'],
+  ['.br', 'Brotli'],
+]) {
+  const bytes = files.reduce((sum, name) => sum + statSync(resolve(built, name + ending)).size, 0);
+  print(`first load, script and style, ${encoding}`, bytes / 1000, 'kB', '200');
 }
 
 if (!process.argv.includes('--no-browser')) {
