@@ -9,6 +9,7 @@ const states: readonly (readonly [string, string])[] = [
   ['plan', '/?plan=Raft'],
   ['path', '/?path=Lamport+clocks&to=Spanner'],
   ['comparison', '/?compare=Paxos&with=Raft'],
+  ['story', '/?story=consensus'],
   ['network', `/?stemma=${paxos}&view=network#selected=${raft}`],
   ['stemma', `/?stemma=${paxos}&way=both#selected=${raft}`],
 ];

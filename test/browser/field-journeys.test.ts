@@ -22,7 +22,6 @@ walkOnCopies(
     list: 'PTSD trajectories',
     lines:
       'Polygenic prediction of PTSD trajectories in 9/11 responders\nTrajectories of Posttraumatic Stress in Youths After Natural Disasters\n',
-    story: 'How did resilience develop?',
   },
   {
     corpus: () => fieldCorpus(readWorks(folder)),

@@ -88,6 +88,8 @@ test('a cluster opens into the whole picture, with all its papers and a lane for
   expect(ids).toHaveLength(papers);
   expect(lanes).toEqual(expect.arrayContaining(['Blockchains', 'Quorums']));
   await picture(page, 'subject');
+  await page.getByRole('button', { name: 'How it developed' }).click();
+  await expect(page).toHaveURL(/story=&cluster=0/);
 });
 
 test('a question about systems shows the tree with them, and its legend explains squares and colors', async ({

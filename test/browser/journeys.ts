@@ -21,7 +21,6 @@ export interface Field {
   readonly list: string;
   /** Two titles that the graph has. */
   readonly lines: string;
-  readonly story: string;
 }
 
 export const demo: Field = {
@@ -36,7 +35,6 @@ export const demo: Field = {
   pathSays: 'Spanner does not cite Lamport clocks itself.',
   list: 'Distributed systems',
   lines: 'Paxos Made Simple\nThe Chubby lock service for loosely-coupled distributed systems\n',
-  story: 'How did consensus develop?',
 };
 
 /** What a hand can do, whichever tool is in it. Each call is one step. */
@@ -112,6 +110,17 @@ export const journeys: readonly Journey[] = [
       await expect(rows(page).first()).toHaveAttribute('data-paper', keyPapers[0].id);
       expect(recorded).toBeGreaterThan(60);
       await expect(column(page)).toContainText(`${recorded} papers.`);
+    },
+  },
+  {
+    name: 'the main line of the field',
+    walk: (hand, page) => hand.choose(button(page, 'How the field developed')),
+    async arrive(page) {
+      await expect(heading(page, /^How did.*develop/)).toBeFocused();
+      const years = (await rows(page).locator('.paper-row > .muted:nth-of-type(2)').allTextContents()).map(Number);
+      expect(years.length).toBeGreaterThan(5);
+      expect(years).toEqual(years.toSorted((a, b) => a - b));
+      await expect(page.locator('.drawing [data-paper]')).toHaveCount(years.length);
     },
   },
   {

@@ -28,7 +28,8 @@ export function Drawing({ label, legend, draw }: DrawingProps) {
   const drawn = size.value === null ? null : draw(size.value);
   return (
     <figure class="drawing" data-ready={drawn !== null}>
-      <div ref={stage} class="drawing-stage">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <div ref={stage} class="drawing-stage" tabIndex={0}>
         {drawn !== null && (
           <svg width={drawn.width} height={drawn.height} role="img" aria-label={label}>
             {drawn.shapes}
