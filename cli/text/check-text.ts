@@ -19,7 +19,8 @@ export function checkInWords(file: CheckedFile): string {
 export function resultInWords(file: CheckedFile): string {
   const isNew = file.since === null ? '' : 'new ';
   const isSilent = coverageOf(file) === 'none';
-  if (file.findings.length === 0) return isSilent ? 'not checked (no host answered)' : `nothing ${isNew}found`;
+  const open = file.notLookedUp === 0 ? '' : ` (${counted(file.notLookedUp, 'line')} not looked up everywhere)`;
+  if (file.findings.length === 0) return isSilent ? 'not checked (no host answered)' : `nothing ${isNew}found${open}`;
   return `${counted(file.findings.length, `${isNew}finding`)}${isSilent ? ' (no host answered)' : ''}`;
 }
 

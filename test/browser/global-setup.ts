@@ -14,7 +14,7 @@ const project = fileURLToPath(new URL('../..', import.meta.url));
 
 export default async function globalSetup(): Promise<() => Promise<void>> {
   if (process.env.STEMMA_BROWSER_URL !== undefined) return async () => undefined;
-  execFileSync('npm', ['run', '--silent', 'build'], { cwd: project, stdio: 'inherit' });
+  execFileSync('npm', ['run', '--silent', '--ignore-scripts', 'build'], { cwd: project, stdio: 'inherit' });
   const home = mkdtempSync(join(tmpdir(), 'stemma-browser-'));
   const ingested = await runCli(['ingest', '--bundled'], { home });
   if (ingested.code !== 0) throw new Error(`The bundled list could not be ingested:\n${ingested.stderr}`);

@@ -21,7 +21,7 @@ measureRanks(recorder);
 // Before anything that makes second graphs: what a server holds that answers these questions.
 recorder.figure('residentMb', process.memoryUsage.rss() / 1e6);
 recorder.figure('peakMb', peakMemoryMb());
-measurePrerequisites(recorder);
+await measurePrerequisites(recorder);
 measureLineage(recorder);
 measureClusters(recorder);
 measureLoading(recorder, folder);

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import { collectedFacts, toFacts } from '../../../../graph/engine/memory/load-facts.ts';
+import { toFacts } from '../../../../graph/engine/memory/load-facts.ts';
 import { dividedGraph, mostDivided } from '../../../../graph/engine/queries/clusters/divided-graph.ts';
 import { buildGraph } from '../../../../graph/lineage/loading/build-graph.ts';
+import { knownPapers } from '../../../bench/answers/known-papers.ts';
 import { randomNumbers } from '../../../bench/data/copying-model.ts';
 
-it('finds the subjects that were planted in a whole field, also for papers that nobody cites', () => {
+it('finds the subjects that were planted in a whole field, also for papers that nobody cites', async () => {
   const [subjects, random] = [5, randomNumbers(1)];
   const referenceOf = (paper: number) => {
     const subject = random() < 0.9 ? paper % subjects : Math.floor(subjects * random());
@@ -16,7 +17,7 @@ it('finds the subjects that were planted in a whole field, also for papers that 
       ...{ publishedOn: null, stub: false, references: Array.from({ length: 6 }, () => referenceOf(handle)) },
     })),
   );
-  const facts = toFacts(graph, collectedFacts(graph, [], []));
+  const facts = toFacts(graph, await knownPapers(graph, [], []));
   const { clusterOf } = dividedGraph(graph, facts, { resolution: 1, seed: 1, runs: 1 }).best;
   const planted = (paper: number) => Number(graph.ids.at(paper)) % subjects;
   const found = Array.from({ length: subjects }, (_, at) => clusterOf[graph.ids.numberOf(`00000${at}`)!]);
