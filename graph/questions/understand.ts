@@ -72,6 +72,11 @@ export async function understand(text: string, names: Names, options: ReadOption
   const some = readings.slice(0, mostLookups);
   const found = (await first(readings, quick, names)) ?? (await first(some, exactly, names));
   if (found !== null) return chosen(found);
+  // The first words of a title are no question, though "and" or "to" joins two names in them.
+  const isStart = ({ subject }: Meaning) => subject.kind === 'paper' && fold(subject.text).startsWith(`${fold(text)} `);
+  const begun = wordsOf(text).length > 3 ? (await thorough(text.trim())).filter(isStart) : [];
+  if (begun.length > 0)
+    return chosen(begun.map(({ subject, weight }) => ({ question: { ask: 'paper', of: subject }, weight })));
   const request = isLongRequest(text)
     ? await asRequest(text, { exactly, nearly: thorough, nearby: (name) => names.nearby(name) }, names, options)
     : null;

@@ -1,4 +1,4 @@
-/** Fields that version 0.1 released and that no longer decide an answer. They keep their meaning for the programs that read them. */
+/** Fields that version 0.1 released. They keep their meaning for the programs that read them; `nearness` also orders drawn branches. */
 import { type CitationGraph, referencesOf, unknownYear } from '../../../lineage/arrays/citation-graph.ts';
 import { traverse } from '../../../lineage/paths/traversal.ts';
 import { similarity, similarPapers } from '../../../lineage/similarity/similar-papers.ts';

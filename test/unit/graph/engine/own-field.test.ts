@@ -168,3 +168,13 @@ it('names clusters by their titles when their topics fit the whole field or are 
   const { clusters } = await (await engineOn(papers)).clusters({});
   expect(clusters.map(({ terms }) => terms.join()).sort()).toEqual(subjects);
 });
+
+it('takes the first words of a title for the paper, not for two things to compare', async () => {
+  const engine = await engineOn([
+    { id: 'x:goal', title: 'Frost, drought and pear tree yields in old orchards' },
+    ...many(4, 'yield', (at) => ({ title: `Pear tree yields of year ${at}` })),
+  ]);
+  expect(await engine.understand('frost, drought and pear tree yields', { thisYear: 2026 })).toMatchObject({
+    question: { ask: 'paper', of: { papers: ['x:goal'] } },
+  });
+});
