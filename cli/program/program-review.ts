@@ -19,7 +19,7 @@ export function addReview(program: Command): void {
       '[list]',
       'a reading list that was ingested: its file or its id; the only one with open entries unless named',
     )
-    .description('settle entries that are ambiguous, unresolved or wrong')
+    .description('decide entries that are ambiguous, unresolved or wrong')
     .option('--all', 'all entries that may be papers, also matched ones')
     .option('--entry <words>', 'only entries with these words, or on this line')
     .option('--apply', 'apply the decisions in the file without asking')

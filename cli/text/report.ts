@@ -54,7 +54,7 @@ function describeList(list: IngestReport['lists'][number]): string[] {
         `  line ${line}, ${status}: ${shorten(text, 60)} (${describeRule(evidence.rule)})`,
     );
   const more = needsYou.length > shownEntries ? [`  and ${needsYou.length - shownEntries} more`] : [];
-  return [...shown, ...more, `${found}, ${needsYou.length} to settle${others}.`];
+  return [...shown, ...more, `${found}, ${needsYou.length} to review${others}.`];
 }
 
 const reasons: Readonly<Record<string, string>> = {

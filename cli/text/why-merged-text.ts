@@ -25,7 +25,7 @@ export function describeWhyMerged(why: WhyMerged): string {
     ...section('Other ids that lead here', why.aliases.map(aliasText)),
     ...section('Nearly joined, and kept apart', why.nearMisses.flatMap(nearText)),
     '',
-    'Wrong? stemma review settles it: "different" holds two ids apart, "same" joins them.',
+    'Wrong? stemma review decides it: "different" holds two ids apart, "same" joins them.',
   ].join('\n')}\n`;
 }
 

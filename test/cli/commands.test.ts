@@ -32,7 +32,7 @@ describe('stemma', () => {
     const result = await runCli(['ingest', 'list.md'], { home });
     expect(result.code).toBe(0);
     expect(result.stdout.trim().split('\n').at(-1)).toMatch(
-      /^Consensus: 3 of 5 papers and books found, 2 to settle; 1 other/,
+      /^Consensus: 3 of 5 papers and books found, 2 to review; 1 other/,
     );
     expect(result.stdout).toMatch(/line 8, unresolved: A paper that nobody knows of/);
   });

@@ -16,7 +16,7 @@ export function ComparePicture({ question, answer }: Shown<CompareQuestion, Comp
   return (
     <Drawing
       label={compareKind.title(question, answer)}
-      legend="The grey band belongs to both. Dots: papers, in the color of their subject. Squares: systems in use. The best known of each group are shown; a title opens all of them."
+      legend="The grey band belongs to both. Dots: papers, in the color of their cluster. Squares: systems in use. The best known of each group are shown; a title opens all of them."
       draw={(size) => {
         const group = (part: Part) => partGroup(answer, part);
         const scene = compareLayout(
