@@ -69,7 +69,7 @@ export const mainPath = z
     }),
     collection: z
       .strictObject({ papers: z.int(), citations: z.int(), log10Paths: z.number() })
-      .describe('What took part, and the decimal logarithm of its number of search paths'),
+      .describe('What took part, and the decimal logarithm of its number of search paths (0 for none)'),
     main: route,
     routes: z
       .array(z.strictObject({ key: weighedCitation, papers: route }))

@@ -22,7 +22,7 @@ export interface MainPaths {
   /** Those of the main path, then the others of the routes, by citing and cited paper. */
   readonly citations: readonly MainPathCitation[];
   readonly critical: { readonly length: number; readonly papers: readonly number[] };
-  /** `log10Paths`: the decimal logarithm of how many search paths there are. */
+  /** `log10Paths`: the decimal logarithm of how many search paths there are; 0 also for none. */
   readonly collection: { readonly papers: number; readonly citations: number; readonly log10Paths: number };
 }
 
@@ -49,7 +49,11 @@ export function* mainPaths(dag: Collection, method: SearchPathMethod, routeCount
     routes: routes.map(({ key, papers }) => ({ key: citation(key.citing, key.cited), papers: inGraph(papers) })),
     citations: distinct([...stepsOf(main), ...others], ({ citing, cited }) => `${citing} ${cited}`),
     critical: { length: critical.longest, papers: inGraph(critical.papers) },
-    collection: { papers: counts.paperCount, citations: counts.citationCount, log10Paths: log10Of(counts.total) },
+    collection: {
+      papers: counts.paperCount,
+      citations: counts.citationCount,
+      log10Paths: Math.max(0, log10Of(counts.total)),
+    },
   };
 }
 

@@ -132,3 +132,12 @@ it.each([
 ])('%s is defined by "%s": %s', (term, sentence, isDefined) => {
   expect(findDefinition(sentence, term)?.sentence).toBe(isDefined ? sentence : undefined);
 });
+
+it('gives a main path between papers that no chain joins a count that JSON can hold', async () => {
+  const engine = await engineOn([{ id: 'x:one' }, { id: 'x:other' }]);
+  expect((await engine.mainPath({ between: ['x:one', 'x:other'] })).collection).toEqual({
+    papers: 0,
+    citations: 0,
+    log10Paths: 0,
+  });
+});
