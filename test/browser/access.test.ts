@@ -27,6 +27,9 @@ for (const theme of ['light', 'dark'] as const) {
 
     test('search and open details have no violation', async ({ page }) => {
       await open(page, `/?paper=${paxos}`);
+      // Parts of the panel come later, and would shift the places of the others.
+      await page.waitForLoadState('networkidle');
+      await expect(panel(page).getByRole('heading', { name: 'Systems built on it' })).toBeVisible();
       for (const summary of await panel(page).locator('summary').all()) await summary.click();
       await expect(panel(page).locator('.neighbours li').first()).toBeVisible();
       await box(page).fill('paxos');

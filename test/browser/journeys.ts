@@ -180,9 +180,15 @@ export const journeys: readonly Journey[] = [
       const open = /\d+/.exec((await review.textContent())!)![0];
       await hand.choose(review);
       await expect(heading(page, new RegExp(`^${open} to review`))).toBeVisible();
+      // After the last open line the picture follows, and its title replaces the announcement.
+      await page.locator('p.unseen[role=status]').evaluate((status) => {
+        const keep = () =>
+          status.setAttribute('data-announced', `${status.getAttribute('data-announced')} ${status.textContent}`);
+        new MutationObserver(keep).observe(status, { subtree: true, childList: true, characterData: true });
+      });
       await hand.choose(button(page, /^That is it/));
     },
-    arrive: (page) => expect(page.getByRole('status').filter({ hasText: /^Matched: / })).toHaveCount(1),
+    arrive: (page) => expect(page.locator('p.unseen[role=status]')).toHaveAttribute('data-announced', / Matched: /),
   },
   {
     name: 'more papers around one',
