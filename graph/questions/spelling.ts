@@ -60,3 +60,14 @@ function distance(a: string, b: string, most: number): number {
   }
   return last[b.length]!;
 }
+
+/** Typing errors of each word; null when the name is another one. */
+export function errorsIn(words: readonly string[], name: readonly string[]): readonly number[] | null {
+  const errors: number[] = [];
+  for (const [at, word] of words.entries()) {
+    const count = typingErrors(word, name[at]!);
+    if (count === null) return null;
+    errors.push(count);
+  }
+  return errors;
+}

@@ -5,22 +5,20 @@ import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
 import { plainNamesOf } from '../../model/paper-label.ts';
 import type { Meaning, Names } from '../../questions/names.ts';
-import { typingErrors } from '../../questions/spelling.ts';
+import { errorsIn } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 import { AuthorNames, isCalled } from './author-names.ts';
 import { KnownConcepts } from './known-concepts.ts';
 import { contentWords, matchPaper, titlesWith } from './match-paper.ts';
 import { type NamedThing, type NamedThings, nameWeights } from './named-things.ts';
+import { isLikely, mostMeanings, papersMeant } from './papers-meant.ts';
 import { searchPapers } from './search.ts';
 import { noIndex, type TitleIndex } from './title-index.ts';
 
 const mostPapers = 5000;
-const mostMeanings = 6;
 const searched = 60;
 /** A longer text is no name; titles are not longer. */
 const mostWords = 40;
-/** Of two papers that fit a text as well, the more cited one is meant if it is cited so many times as often. */
-const clearlyMore = 3;
 const suggested = 4;
 /** Titles that must have a phrase before it is a topic. */
 const leastTitles = 3;
@@ -107,7 +105,7 @@ export class GraphNames implements Names {
     return subjects.filter(({ text: name, papers: [id] }) => name !== id);
   }
 
-  /** A concept is the paper or topic of its name, and else a topic of its own. */
+  /** Resolves a concept's name or alias to the paper or topic of that name; without one, to a topic of the concept's papers. */
   async #thingsCalled(text: string): Promise<readonly NamedThing[]> {
     const isUsual = ({ weight }: NamedThing): boolean => weight >= nameWeights.otherName;
     const things = this.#things.called(text);
@@ -118,12 +116,13 @@ export class GraphNames implements Names {
     return usual.length > 0 ? usual : [{ kind: 'topic', name, papers, weight: nameWeights.topic, isConcept: true }];
   }
 
-  /** "CRISPR: New horizons" is not called CRISPR: a word is a paper's name only if no better known, older title has it. */
+  /** Drops a paper whose title starts with a word that older, more cited titles use: "CRISPR: New horizons" is not called CRISPR. */
   async #withoutBorrowed(text: string, things: readonly NamedThing[]): Promise<readonly NamedThing[]> {
     const [best] = things.filter(({ kind }) => kind === 'paper');
     if (best?.weight !== nameWeights.titleBeginning || /\s/.test(text)) return things;
     const papers = await this.#papersWith(searchWords(text));
-    const own = (await this.#store.papers(best.papers)).get(best.papers[0]!)!;
+    const own = (await this.#store.papers(best.papers)).get(best.papers[0]!);
+    if (own === undefined) return things;
     const before = papers.filter(
       ({ year, counts }) => counts.citations > own.counts.citations && (year ?? 9999) < (own.year ?? 0),
     );
@@ -292,41 +291,6 @@ export class GraphNames implements Names {
     this.#words.set(word, isWord);
     return isWord;
   }
-}
-
-/** Chooses the papers that a text may mean: by title, else by authors and year, else by some words of the title. */
-function papersMeant(text: string, papers: readonly CountedPaper[]) {
-  const folded = fold(text);
-  const matches = papers.map((paper) => matchPaper(folded, paper));
-  const titled = papers.filter((_, at) => matches[at] === 'title');
-  const full = titled.filter(({ status }) => status === 'full');
-  if (titled.length > 0) {
-    const weight = full.length > 0 ? nameWeights.title : nameWeights.stub;
-    return (full.length > 0 ? full : titled).slice(0, mostMeanings).map((paper) => ({ paper, weight, isExact: true }));
-  }
-  const cited = papers.filter((_, at) => matches[at] === 'authors-and-year');
-  const some = cited.length > 0 ? cited : papers.filter((_, at) => matches[at] !== null);
-  const most = Math.max(...some.map(({ counts }) => counts.citations));
-  return some.slice(0, mostMeanings).map((paper) => ({
-    paper,
-    weight: nameWeights.someWords + (isLikely(paper.counts.citations, most) ? 0.5 : 0),
-    isExact: cited.length > 0,
-  }));
-}
-
-/** Typing errors of each word; null when the name is another one. */
-function errorsIn(words: readonly string[], name: readonly string[]): readonly number[] | null {
-  const errors: number[] = [];
-  for (const [at, word] of words.entries()) {
-    const count = typingErrors(word, name[at]!);
-    if (count === null) return null;
-    errors.push(count);
-  }
-  return errors;
-}
-
-function isLikely(citations: number, most: number): boolean {
-  return citations === most || citations * clearlyMore > most;
 }
 
 function sorted(meanings: readonly Meaning[]): readonly Meaning[] {

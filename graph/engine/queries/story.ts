@@ -22,12 +22,14 @@ export interface StoryQuery {
   readonly limit: number;
 }
 
-/** A subject with fewer papers is told together with the papers around it. */
+/** The story of a subject with fewer papers also draws on their references and citing papers. */
 const minPapers = 10;
-/** A listed paper, or a source of the concept, counts as if it were cited so many times as often. */
+/** Multiplies the citation count of a listed paper, or of a concept's source. */
 const landmarkBonus = 2;
-/** Newer papers had less time to be cited: their counts weigh so much more for each decade. */
+/** Multiplies citation counts for each decade, because newer papers had less time to be cited. */
 const growth = 1.3;
+/** Below 1, so that one much-cited paper does not outweigh a whole chain. */
+const citationExponent = 0.7;
 const maxNeighbours = 200;
 
 /** @param landmarks ids of papers to prefer beside the listed ones */
@@ -51,7 +53,7 @@ export async function storyOf(
       )
       .map(([paper, weight]) => {
         const cited = (1 + renown(graph, facts, paper)) * growth ** ((graph.years[paper]! - 2000) / 10);
-        return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** 0.7];
+        return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** citationExponent];
       }),
   );
   const { main, links } = storyLine(graph, facts, worth, limit);

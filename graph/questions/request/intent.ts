@@ -1,10 +1,10 @@
 /**
- * Scores what a clause asks for, by logistic regression on its words, their order and its cues (`cues.ts`). It is fitted to `examples.json` when first
- * needed; to teach a phrasing, add an example. In both, X stands for a name and L for a reading list.
+ * Scores what a clause asks for, by logistic regression on its words, their order and its cue phrases. The model is fitted to
+ * `examples.json` (model-written) when first needed; to teach a phrasing, add an example. X stands for a name, L for a reading list.
  */
 import { fold } from '../../model/folding.ts';
 import { wordsOf } from '../sentence.ts';
-import { cuesIn, type Intent } from './cues.ts';
+import { cuesIn, type Intent } from './cue-phrases.ts';
 
 export interface Scored {
   readonly intent: Intent;
@@ -18,11 +18,11 @@ export interface IntentModel {
   readonly usage: (folded: string) => number;
 }
 
-export type Examples = Readonly<Record<string, readonly string[]>>;
+type Examples = Readonly<Record<string, readonly string[]>>;
 
 const rounds = 8;
 const learningRate = 0.25;
-/** Visits the examples in a fixed order that mixes the intents. */
+/** A prime: stepping by it visits every example, in a fixed order that mixes the intents. */
 const stride = 7919;
 
 let model: Promise<IntentModel> | undefined;
@@ -32,7 +32,7 @@ export function intentModel(): Promise<IntentModel> {
   return model;
 }
 
-export function train(examples: Examples): IntentModel {
+function train(examples: Examples): IntentModel {
   const intents = Object.keys(examples) as Intent[];
   const weights = new Map<string, Float64Array>();
   const weightsOf = (feature: string): Float64Array =>
@@ -62,7 +62,7 @@ export function train(examples: Examples): IntentModel {
   return { score, usage: (folded) => counts.get(stemOf(folded)) ?? 0 };
 }
 
-export function wordsOfExample(text: string): string[] {
+function wordsOfExample(text: string): string[] {
   return wordsOf(text.replaceAll('"', '')).map((word) => /\b[XL]\b/.exec(word.text)?.[0] ?? fold(word.text));
 }
 

@@ -2,7 +2,7 @@
 import { searchWords } from '../../model/folding.ts';
 import { type Lookup, type Meaning, type Names, nameVariants } from '../names.ts';
 import { foldedText, isQuoted, nameOf, type Word } from '../sentence.ts';
-import { isEveryday } from './clauses.ts';
+import { isEveryday } from './everyday-words.ts';
 
 export interface Mention {
   /** Words `start` to `end` (exclusive) of the clause. */

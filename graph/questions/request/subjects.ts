@@ -1,7 +1,7 @@
 /** Decides what a clause asks about: the best name in it, or else the one that it refers back to. */
 import type { Ask } from '../reading.ts';
 import { foldedText, type Word } from '../sentence.ts';
-import { isEveryday } from './clauses.ts';
+import { isEveryday } from './everyday-words.ts';
 import type { Mention } from './mentions.ts';
 
 /** A clause with its names found. */

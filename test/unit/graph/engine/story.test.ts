@@ -141,3 +141,14 @@ it('gives a main path between papers that no chain joins a count that JSON can h
     log10Paths: 0,
   });
 });
+
+it('quotes a citing sentence of a PDF where no abstract defines the topic', async () => {
+  const quote = { text: 'Layering is a way to root a branch while it is on its plant [3].', source: 'pdf', page: 2 };
+  const notes = { topics: ['layering'] };
+  const engine = await engineOn([
+    { id: 'x:old', year: 1990, notes },
+    { id: 'x:new', notes, cites: [['x:old', { quote }]] },
+  ]);
+  const { answer } = await asked(engine, 'what is layering');
+  expect(answer.opening).toMatchObject([{ text: quote.text, source: 'pdf', papers: [{ id: 'x:new' }] }]);
+});
