@@ -1,6 +1,5 @@
 /** What names mean in this graph: the answers that the question grammar needs (`graph/questions/names.ts`). */
 import type { Subject } from '../../answers/study.ts';
-import { distinctWords } from '../../lineage/facts/title-words.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
 import { plainNamesOf } from '../../model/paper-label.ts';
@@ -14,16 +13,12 @@ import { type NamedThing, type NamedThings, nameWeights } from './named-things.t
 import { isLikely, mostMeanings, papersMeant } from './papers-meant.ts';
 import { searchPapers } from './search.ts';
 import { noIndex, type TitleIndex } from './title-index.ts';
+import { leastTitles, manyTitles, mostPapers, TopicMeaning } from './topic-meaning.ts';
 
-const mostPapers = 5000;
 const searched = 60;
 /** A longer text is no name; titles are not longer. */
 const mostWords = 40;
 const suggested = 4;
-/** Titles that must have a phrase before it is a topic. */
-const leastTitles = 3;
-/** A phrase is common if this many of the searched titles have it. */
-const manyTitles = 20;
 /** A label that ends with a year or an ellipsis cannot be a topic. */
 const datedOrCut = /(?:\d{4}|\bn\.d\.?-?)[a-z]{0,4}\)?$|…|\.{3}/i;
 
@@ -36,6 +31,7 @@ export class GraphNames implements Names {
   readonly #authors: AuthorNames;
   readonly #index: TitleIndex;
   readonly #concepts: KnownConcepts;
+  readonly #topics: TopicMeaning;
   readonly #words = new Map<string, boolean>();
   readonly #found = new Map<string, Promise<readonly CountedPaper[]>>();
 
@@ -50,13 +46,14 @@ export class GraphNames implements Names {
     this.#things = things;
     this.#index = index;
     this.#authors = new AuthorNames(store);
+    this.#topics = new TopicMeaning(index, (words) => this.#papersWith(words));
   }
 
   async named(text: string): Promise<readonly Meaning[]> {
     const things = await this.#withoutBorrowed(text, await this.#thingsCalled(text));
     const meanings = await Promise.all(things.map((thing) => this.#toMeaning(thing, things)));
     const isBeginningOnly = things.length > 0 && things.every(({ weight }) => weight === nameWeights.titleBeginning);
-    if (isBeginningOnly) meanings.push(...(await this.#asCommonPhrase(text)));
+    if (isBeginningOnly) meanings.push(...(await this.#topics.asCommonPhrase(text)));
     // Systems may come from papers that the graph lacks.
     return sorted(meanings.filter(({ subject }) => subject.papers.length > 0));
   }
@@ -81,10 +78,10 @@ export class GraphNames implements Names {
     const whole = this.#things.topicWithHalf(text);
     if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
     // Words that several titles have are a topic rather than one of these papers.
-    const topic = fitting.length === 0 ? [] : await this.#asTopic(text, papers);
+    const topic = fitting.length === 0 ? [] : await this.#topics.asTopic(text);
     if (fitting.length > 0) return topic.length > 0 ? topic : found();
     const misspelt = await this.#misspelt(words);
-    return misspelt.length > 0 ? misspelt : this.#asTopic(text, papers, technicalTerm.test(text) ? 1 : leastTitles);
+    return misspelt.length > 0 ? misspelt : this.#topics.asTopic(text, technicalTerm.test(text) ? 1 : leastTitles);
   }
 
   async author(text: string): Promise<string | undefined> {
@@ -247,31 +244,11 @@ export class GraphNames implements Names {
     return sorted(meant.flat().map((meaning) => ({ ...meaning, isExact: false })));
   }
 
-  /** A phrase that several titles have is a topic, whether papers carry its name or not: "vector clocks". */
-  async #asTopic(text: string, papers: readonly CountedPaper[], least = leastTitles): Promise<readonly Meaning[]> {
-    if (titlesWith(text, papers) < least && (await this.#formsOf(text)) < least) return [];
-    const ids = await this.#index.papersOfWords(text);
-    const subject: Subject = { text, kind: 'topic', papers: ids.slice(0, mostPapers) };
-    return ids.length === 0
-      ? []
-      : [{ subject, isExact: false, weight: nameWeights.words, year: null, isFromWords: true }];
-  }
-
-  /** Counts titles with another form of the phrase. The index drops stop words, so a text that has some would match too much. */
-  async #formsOf(text: string): Promise<number> {
-    return distinctWords(text).length === searchWords(text).length ? this.#index.countPhrase(text) : 0;
-  }
-
-  /** "Diffusion models" is a topic, though the title of a survey begins so. One word is a name, however many titles have it. */
-  async #asCommonPhrase(text: string): Promise<readonly Meaning[]> {
-    if (!/\s/.test(text)) return [];
-    const topic = await this.#asTopic(text, await this.#papersWith(searchWords(text)), manyTitles);
-    return topic.map((meaning) => ({ ...meaning, isExact: true, weight: nameWeights.title }));
-  }
-
   /** "Deep learning" is a topic, and the title of some papers. */
   async #besideTopic(text: string, others: readonly Meaning[]): Promise<readonly Meaning[]> {
-    const [topic] = others.every(({ subject }) => subject.kind === 'paper') ? await this.#asCommonPhrase(text) : [];
+    const [topic] = others.every(({ subject }) => subject.kind === 'paper')
+      ? await this.#topics.asCommonPhrase(text)
+      : [];
     // A long title that others quote, or a phrase that leads to few papers, means the paper.
     if (topic === undefined || searchWords(text).length > 3 || topic.subject.papers.length < 5) return others;
     // Stay near enough to a stub that it is offered too.
