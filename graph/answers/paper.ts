@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { citationKinds, mentionPlaces, quoteSources } from '../model/citation.ts';
 import { aliasSchemes, idSchemes, type Scheme } from '../model/identifiers.ts';
+import { titleStatuses } from '../model/paper.ts';
 import { summarySources } from '../model/summary.ts';
 import type { Answer } from './answer.ts';
 import { entryKind, entryLink } from './entry-parts.ts';
@@ -23,6 +24,10 @@ export const identifiers = z
 const paperFields = {
   id: z.string().describe('`scheme:value`; changes when a better identifier becomes known, former ids keep working'),
   title: z.string(),
+  titleStatus: z
+    .enum(titleStatuses)
+    .exactOptional()
+    .describe('Absent for a real title. `missing`: `title` is a reference. `shortened`: a database abbreviated it'),
   shortName: z.string().exactOptional().describe('The name under which people ask for it, such as "Raft"'),
   label: z
     .string()

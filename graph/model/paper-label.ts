@@ -5,7 +5,7 @@
  */
 import type { StoredPaper } from './paper.ts';
 
-type Labeled = Pick<StoredPaper, 'id' | 'title' | 'year' | 'authors'> & {
+type Labeled = Pick<StoredPaper, 'id' | 'title' | 'titleStatus' | 'year' | 'authors'> & {
   readonly shortName?: string;
   readonly label?: string;
 };
@@ -28,6 +28,7 @@ export function labelOf(paper: Labeled): string {
   if (paper.label !== undefined) return paper.label;
   if (paper.shortName !== undefined && paper.shortName !== '') return paper.shortName;
   const title = paper.title.trim();
+  if (paper.titleStatus !== undefined) return surnameAndYear(paper) ?? firstWords(title);
   const name = nameInTitle(title);
   if (name !== null) return name;
   if (title.length <= longest) return title === '' ? 'Untitled' : title;
@@ -48,7 +49,9 @@ export function nameInTitle(title: string): string | null {
 }
 
 /** "The Part-Time Parliament (Lamport 1998)"; two authors are both named, of more the first. */
-export function describePaper({ title, authors, year }: Pick<StoredPaper, 'title' | 'authors' | 'year'>): string {
+export function describePaper({ title, titleStatus, authors, year }: Omit<Labeled, 'id'>): string {
+  // The reference names author and year already.
+  if (titleStatus === 'missing') return title;
   const [first, second] = authors.slice(0, 2).map(({ name }) => surname(name));
   const hasMore = authors.length > 2 || authors.at(-1)?.andOthers === true;
   const who = hasMore ? `${first} et al.` : second === undefined ? first : `${first} and ${second}`;
@@ -97,7 +100,7 @@ function withTitleWords(paper: Labeled): string {
 }
 
 function withWholeTitle(paper: Labeled): string {
-  return paper.year === null ? paper.title : `${paper.title} ${paper.year}`;
+  return paper.year === null || paper.titleStatus === 'missing' ? paper.title : `${paper.title} ${paper.year}`;
 }
 
 function alike(papers: readonly Labeled[], labels: ReadonlyMap<string, string>): Labeled[][] {

@@ -37,6 +37,14 @@ export const paperTypes: readonly PaperType[] = [
 export type PaperStatus = 'full' | 'stub';
 
 /**
+ * Why the `title` of a cited work is not its real title. `missing`: no reference gives one, and the reference stands in its
+ * place ("Efford 2004, Oikos 106"). `shortened`: a database abbreviated the title of a book ("Governing Commons Ev").
+ */
+export const titleStatuses = ['missing', 'shortened'] as const;
+
+export type TitleStatus = (typeof titleStatuses)[number];
+
+/**
  * What is known of a paper's own reference list. `unknown`: nobody said anything; `none-reported`: a source lists none
  * (which is not proof that there are none).
  */
@@ -102,6 +110,8 @@ export interface StoredPaper {
   /** Assigned once by the library; absent while neither title nor author is known. */
   readonly citationKey?: string;
   readonly title: string;
+  /** Absent for a real title. The words of any other say nothing reliable about a topic. */
+  readonly titleStatus?: TitleStatus;
   /** Names under which people ask for it ("Raft", "Paxos"), best first. */
   readonly shortNames: readonly string[];
   readonly year: number | null;

@@ -19,6 +19,7 @@ export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
   return {
     id: stored.id,
     title: stored.title,
+    ...(stored.titleStatus === undefined ? {} : { titleStatus: stored.titleStatus }),
     ...(shortName === undefined ? {} : { shortName }),
     year: stored.year,
     authors: stored.authors.map(({ name }) => ({ name })),

@@ -3,7 +3,14 @@
  * asks for a row when the model gets a field. SQLite stores a paper as JSON and needs no table.
  */
 import { aliasSchemes, idSchemes } from '../../model/identifiers.ts';
-import { type Author, type PrintDetails, paperTypes, type ReaderNotes, type StoredPaper } from '../../model/paper.ts';
+import {
+  type Author,
+  type PrintDetails,
+  paperTypes,
+  type ReaderNotes,
+  type StoredPaper,
+  titleStatuses,
+} from '../../model/paper.ts';
 import { shorten } from '../../model/shorten.ts';
 import { searchText } from '../search-text.ts';
 import { known, number, type Properties, text, texts, whole } from './properties.ts';
@@ -30,6 +37,7 @@ const among = (values: readonly unknown[]) => (value: unknown) => (values.includ
 
 const own: Table<Omit<StoredPaper, 'id' | 'authors' | 'identifiers' | 'print' | 'notes'>> = {
   title: { ...string, read: (value) => text(value) ?? '' },
+  titleStatus: { ...string, read: among(titleStatuses) },
   citationKey: string,
   shortNames: { ...list, read: texts, write: (names: readonly string[]) => (names.length > 0 ? names : null) },
   year: nullable(long),

@@ -49,6 +49,12 @@ export function paperContract(use: Current): void {
     expect(await collect(store.allPapers())).toEqual([paxos]);
   });
 
+  it('keeps that a title is missing', async () => {
+    const { store } = use();
+    await store.apply({ papers: [{ ...paxos, titleStatus: 'missing' }] });
+    expect(await collect(store.allPapers())).toEqual([{ ...paxos, titleStatus: 'missing' }]);
+  });
+
   it('keeps that a paper was retracted, until no source says so any more', async () => {
     const { store } = use();
     await store.apply({ papers: [{ ...paxos, retracted: true }] });
