@@ -69,6 +69,7 @@ export const grammar: readonly Rule[] = [
     'path OF to|and AND',
     'from? OF to AND',
     'OF to AND path',
+    'trace OF back AND',
     'what|which|who|things|aux|that+ connects|path OF and|to|with AND',
     'how aux* OF and|with AND connects|path',
     'how|what|aux|that* aux OF connects and|to|with? AND',
@@ -92,6 +93,7 @@ export const grammar: readonly Rule[] = [
     'where|how aux* i* to? starts of* OF',
     'where|how aux* i* to? starts reads|learns of* OF',
     'what|things|which|i|aux+ needs aux? of|to+ OF',
+    'what|which things? aux+ i reads starts? for OF',
     'what|which things? aux OF needs|prerequisites',
   ]),
   ...rules('plan', [
@@ -151,8 +153,14 @@ export const grammar: readonly Rule[] = [
     'of? what|which subjects aux OF divided',
     'how aux OF divided of?',
     'OF possessive? subjects',
+    'breakUp OF into subjects',
+    'subjects under OF',
   ]),
-  ...rules('authors', ['who aux* shaped OF', 'Q* authors that|who|aux* shaped OF']),
+  ...rules('authors', [
+    'who aux* shaped OF',
+    'Q* authors that|who|aux* shaped OF',
+    'whose things aux* i reads|trace of OF',
+  ]),
   // Who wrote one paper is said with the paper.
   ...rules('authors', ['Q* authors of OF', 'OF possessive? authors', 'authors OF', 'who aux* wrote OF'], {
     kinds: ['topic', 'section', 'system'],
@@ -165,6 +173,7 @@ export const grammar: readonly Rule[] = [
     'OF aux* buildsOn what|which|who things?',
     'of what|which|who|where things? aux* OF based',
     'where aux* OF gets|based from?',
+    'where aux* OF gets its things|ancestors from?',
     'where aux* things of OF gets|based from?',
     'where aux* OF possessive things gets|based from?',
     'of? where aux? based|gets OF',
@@ -179,6 +188,7 @@ export const grammar: readonly Rule[] = [
 
   ...rules('similar', [
     'Q* like OF',
+    'Q* solves sameAs OF',
     'things like OF',
     'OF like things?',
     ...noun('similar'),
@@ -235,6 +245,7 @@ export const grammar: readonly Rule[] = [
     'what aux OF about?',
     'what|which aux* OF says of?',
     'what|which things? aux* OF says',
+    'what|which problem aux OF solves',
     'explains i? OF',
     'Q* summary of* OF',
     'OF possessive? summary',

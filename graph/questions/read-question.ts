@@ -32,7 +32,7 @@ function distinct<T>(all: readonly T[]): T[] {
   return [...new Map(all.map((each) => [JSON.stringify(each), each])).values()];
 }
 
-export function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
+function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
   const sentence = new Sentence(words);
   const name = (span: Span | undefined) => (span === undefined ? undefined : nameOf(words.slice(...span)));
   const fits = (rule: Rule) =>
@@ -65,15 +65,15 @@ function bareName(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
 }
 
 /** What to read for somebody who says what they know, or how much time they have, is a plan. */
-export function personalAsk(ask: Ask, qualifiers: Qualifiers): Ask {
+function personalAsk(ask: Ask, qualifiers: Qualifiers): Ask {
   return ask === 'prerequisites' && (qualifiers.known !== undefined || hasTime(qualifiers)) ? 'plan' : ask;
 }
 
-export function hasTime({ weeks, hours }: Qualifiers): boolean {
+function hasTime({ weeks, hours }: Qualifiers): boolean {
   return weeks !== undefined || hours !== undefined;
 }
 
 /** A question that does not take one of its qualifiers would be answered as if nobody had said it. */
-export function isComplete({ ask, qualifiers }: Reading): boolean {
+function isComplete({ ask, qualifiers }: Reading): boolean {
   return Object.keys(qualifiers).every((name) => (qualifiersOf[ask] as readonly string[]).includes(name));
 }

@@ -9,8 +9,9 @@ const out = 'from/out_of/of/after';
 export const vocabulary = {
   // Question words.
   what: 'what all/else/exactly?, everything, anything, something, whatever, all, any, some',
-  which: 'which',
+  which: 'which, how many',
   who: 'who, whom, whose',
+  whose: 'whose',
   that: 'that',
   how: 'how, in what, in which/what way~, why',
   where: 'from? where',
@@ -41,6 +42,10 @@ export const vocabulary = {
   after: 'next? after/following, next, after/once i have? read/reading/finished/finishing',
   both: 'both, common, shared, joint',
   possessive: 's',
+  its: 'its, their',
+  for: 'for',
+  into: 'down/up? into/by',
+  under: 'under, below, inside',
 
   // Papers and what people do with them.
   things: `research/scientific/academic/follow_up/followup? paper~/article~/work~/publication~/literature/text~/stud~/study/document~/stuff/thing~/idea~/research/project~/algorithm~/protocol~/design~/approach~/contribution~/title~/reading~/one/ones/shoulder~`,
@@ -105,6 +110,9 @@ export const vocabulary = {
     study/reading/learning path/order/guide/track/list, in? what/which order`,
   like: `like, alike, similar to/with/as?, related to/with?, comparable to/with, close to, resemble~, akin to, near to,
     in the style/spirit/vein of, the same as, along the lines of`,
+  solves: 'solve~, tackle~, address~',
+  problem: 'problem~, question~',
+  sameAs: 'the? same/similar problem~/question~/thing/ground as',
   similar: `similar/related/comparable/neighboring/neighbouring/alike paper~/work~/article~/research/literature/publication~/reading~/one/ones/stuff/thing~/idea~,
     alternative~, neighbor~, neighbour~, sibling~, relative~, competitor~`,
 
@@ -117,8 +125,9 @@ export const vocabulary = {
   upright: 'available, consistent, stay~ available/consistent up?',
   inPartition:
     'in/during/under/when/while/despite there? is? a/the? network? partition~/split~, when/while the? network is? split/partitioned',
-  subjects: `subject~, sub? topic~, subtopic~, sub? area~, subarea~, sub? field~, subfield~, sub? part~, theme~, cluster~, branch~,
+  subjects: `subject~, sub/narrower/smaller? topic~, subtopic~, sub? area~, subarea~, sub? field~, subfield~, sub? part~, theme~, cluster~, branch~,
     direction~, category, categories, subdivision~, section~, communities, research area~/direction~/line~/topic~`,
+  breakUp: 'break, divide, split, sort, group',
   divided: 'divide~/structure~/organize~/organise~/split/subdivide~/group~/fall~ up/apart? into?',
   authors: `author~, people, person~, researcher~, scientist~, pioneer~, figure~, expert~, names, mind~, player~, inventor~, creator~,
     writer~, founder~, father~, contributor~, scholar~`,

@@ -16,6 +16,7 @@ const clauseStart = new RegExp(
 );
 
 export interface PlainClause {
+  readonly text: string;
   readonly words: readonly Word[];
   /** It is a question, a command or a wish; other clauses say who is asking and why. */
   readonly isRequest: boolean;
@@ -43,7 +44,7 @@ export function clausesOf(text: string): PlainClause[] {
         const isQuestion = at === length - 1 && /\?\W*$/.test(part);
         // A request goes on to the end of its sentence.
         isRequest ||= isQuestion || starts.some((start) => asking.test(start)) || wishing.test(foldedText(words));
-        return words.length === 0 ? [] : [{ words, isRequest }];
+        return words.length === 0 ? [] : [{ text: part, words, isRequest }];
       });
     });
 }

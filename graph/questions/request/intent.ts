@@ -14,8 +14,8 @@ export interface Scored {
 export interface IntentModel {
   /** Returns all intents, the likeliest first. @param words folded, but for X and L */
   readonly score: (words: readonly string[]) => Scored[];
-  /** How often the example questions have the word. */
-  readonly usage: (folded: string) => number;
+  /** How often the example questions have the word: all of them, or those of one intent. */
+  readonly usage: (folded: string, intent?: Intent) => number;
 }
 
 type Examples = Readonly<Record<string, readonly string[]>>;
@@ -49,8 +49,9 @@ function train(examples: Examples): IntentModel {
   }
   const counts = new Map<string, number>();
   for (const intent of intents.filter((each) => each !== 'other')) {
-    for (const stem of examples[intent]!.flatMap(wordsOfExample).map(stemOf))
-      counts.set(stem, (counts.get(stem) ?? 0) + 1);
+    for (const stem of examples[intent]!.flatMap(wordsOfExample).map(stemOf)) {
+      for (const key of [stem, `${intent} ${stem}`]) counts.set(key, (counts.get(key) ?? 0) + 1);
+    }
   }
   const score: IntentModel['score'] = (words) => {
     const features = featuresOf(words).flatMap((feature) => weights.get(feature) ?? []);
@@ -59,7 +60,9 @@ function train(examples: Examples): IntentModel {
       .map((intent, at) => ({ intent, probability: all[at]! }))
       .sort((a, b) => b.probability - a.probability);
   };
-  return { score, usage: (folded) => counts.get(stemOf(folded)) ?? 0 };
+  const usage: IntentModel['usage'] = (folded, intent) =>
+    counts.get(intent === undefined ? stemOf(folded) : `${intent} ${stemOf(folded)}`) ?? 0;
+  return { score, usage };
 }
 
 function wordsOfExample(text: string): string[] {

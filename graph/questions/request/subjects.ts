@@ -6,6 +6,7 @@ import type { Mention } from './mentions.ts';
 
 /** A clause with its names found. */
 export interface Clause {
+  readonly text: string;
   readonly words: readonly Word[];
   readonly mentions: readonly Mention[];
   /** The words, with X for a name and L for a list. */
@@ -128,6 +129,25 @@ export function subjectOf(ask: Ask, clause: Clause, all: readonly Clause[]): Cho
   }
   if (earlier === undefined) return { subject: best, isSure: false };
   return { subject: earlier.mention, isSure: earlier.mention.certainty > 1 && earlier.worth > (rival?.worth ?? 0) };
+}
+
+const goalStart =
+  /\b(?:(?:i|we) (?:\w+ ){0,2}(?:want|need|have|like|trying|going|plan|hope) to(?: (?:learn|understand|study|get into|know|read)(?: more)?(?: about)?)?|new to|interested in|getting into|(?:thesis|phd|dissertation|project|paper) (?:is )?(?:on|about)|(?:i|we) (?:am |are )?(?:work|working) on)$/;
+const goalEnd =
+  /^(?:but|so|because|since|and (?:i|we|have|want|need|would|am|feel|dont)|for (?:my|our|an?)|as|i|this|next)\b/;
+
+/** What the reader says that they want to learn or do, before they ask: "I need to count tigers, what should I read?" */
+export function goalBefore(clause: Clause, all: readonly Clause[]): readonly Word[] {
+  for (const { words } of all.slice(0, all.indexOf(clause)).reverse()) {
+    const start = words.findLastIndex((_, at) => goalStart.test(foldedText(words.slice(0, at))));
+    const rest = start < 0 ? [] : words.slice(start);
+    const end = rest.findIndex(
+      (_, at) => goalEnd.test(foldedText(rest.slice(at, at + 2))) || /[,;:]$/.test(rest[at - 1]?.text ?? ''),
+    );
+    const goal = end < 0 ? rest : rest.slice(0, end);
+    if (goal.some(({ folded }) => !isEveryday(folded))) return goal;
+  }
+  return [];
 }
 
 interface Referred {

@@ -70,3 +70,22 @@ describe.each(['phrasings.txt', 'unseen-phrasings.txt', 'requests.txt'])('%s', (
 it('names the limit of a request that is too long', async () => {
   expect(await understand('What should I read? '.repeat(51))).toMatchObject({ why: 'A request may have 200 words.' });
 });
+
+it('refuses after a preamble what it refuses without one', async () => {
+  const refused = ['phrasings.txt', 'unseen-phrasings.txt'].flatMap(rowsOf).filter(([, wanted]) => wanted === 'none');
+  expect(refused.length).toBeGreaterThan(100);
+  for (const [text] of refused) expect(inShort(await understand(`I am a student. ${text}`)), text).toBe('none');
+});
+
+it('offers a reading that drops words, and names them', async () => {
+  expect(await understand('I am a student. What builds on Raft in Japan?')).toMatchObject({
+    why: 'Stemma cannot take "Japan" into account.',
+    nearest: [{ ask: 'descendants', of: { text: 'Raft' } }],
+  });
+});
+
+it('names the unknown subject of a plan', async () => {
+  expect(await understand('I am a student. Study plan for cooking in 4 weeks')).toMatchObject({
+    why: 'Nothing in this graph is called "cooking".',
+  });
+});
