@@ -2,29 +2,28 @@
  * Records and reference strings, merged as they come: only what is connected with something new is merged again. What
  * changed is noted for the graph in the same transaction.
  */
-import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../graph/model/group-by.ts';
 import type { Connection } from '../../graph/sqlite/connection.ts';
-import { chunks, idList } from '../../graph/sqlite/documents.ts';
-import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../evidence.ts';
+import { idList } from '../../graph/sqlite/documents.ts';
+import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { Decided } from '../works/clusters.ts';
-import { type Form, FormReader } from '../works/forms.ts';
+import { type Form, FormReader, toPrint, withPrints } from '../works/forms.ts';
 import { type MergedChange, mergeChange } from '../works/merge-changes.ts';
-import { carryKeys, keyImported, rereadForms } from './carry-keys.ts';
+import { carryKeys, keyImported } from './carry-keys.ts';
 import type { ChangeNotes } from './change-notes.ts';
+import { changedParts, type EvidenceGiven } from './changed-parts.ts';
 import { hashedKeysOf } from './form-keys.ts';
 import { type FormRow, FormRows, type PlacedForm } from './form-rows.ts';
+import { FormerIds } from './former-ids.ts';
 import type { ImportRows } from './import-rows.ts';
-import { KeyRows } from './key-rows.ts';
+import { type ChangedKey, KeyRows } from './key-rows.ts';
+import { NewReadings } from './new-readings.ts';
 import type { PaperEvidence } from './paper-evidence.ts';
 import { type EvidenceChanges, RecordRows } from './record-rows.ts';
+import { findSuccessors } from './successors.ts';
 import { type ReplacedWorks, WorkRows } from './work-rows.ts';
 
-export interface EvidenceWrite extends Evidence {
-  /** Records that print nothing but what is given. */
-  readonly whole?: readonly string[];
-  /** Keys of records and lists that go with their strings. */
-  readonly removed?: readonly string[];
+export interface EvidenceWrite extends EvidenceGiven {
   readonly decided: Decided;
   /** Ids in decisions on pairs that were made or taken back. */
   readonly decidedIds?: readonly string[];
@@ -37,10 +36,8 @@ export interface EvidenceWritten {
   readonly gone: readonly string[];
   readonly records: number;
   readonly references: number;
+  readonly changedKeys: readonly ChangedKey[];
 }
-
-/** Strings merged at once: a bound on memory. */
-const batchSize = 30_000;
 
 export class EvidenceRows {
   readonly #connection: Connection;
@@ -49,6 +46,7 @@ export class EvidenceRows {
   readonly #records: RecordRows;
   readonly #papers: PaperEvidence;
   readonly #keys: KeyRows;
+  readonly #formerIds: FormerIds;
 
   constructor(connection: Connection, notes: ChangeNotes, imports: ImportRows, papers: PaperEvidence) {
     this.#connection = connection;
@@ -57,23 +55,33 @@ export class EvidenceRows {
     this.#records = new RecordRows(connection);
     this.#papers = papers;
     this.#keys = new KeyRows(connection);
+    this.#formerIds = new FormerIds(connection);
   }
 
-  write({ records, references, whole = [], removed = [], decided, decidedIds = [] }: EvidenceWrite): EvidenceWritten {
+  write({ decided, decidedIds = [], ...given }: EvidenceWrite): EvidenceWritten {
     const touched: (readonly number[])[] = [];
     const gone = new Set<string>();
-    const counts = { records: 0, references: 0 };
-    const plan = this.#plan({ records, references, whole, removed });
-    // Decisions may concern forms that did not change, so they are merged even when nothing else is.
-    const parts = plan.length === 0 && decidedIds.length > 0 ? [{ added: none, removed: none }] : plan;
-    for (const [at, part] of parts.entries()) {
-      const written = this.#merge(part, decided, at === 0 ? decidedIds : []);
+    const plan = changedParts(this.#records, given);
+    const changedKeys = this.#keys.watch();
+    let readings: NewReadings | undefined;
+    const newReading = (removed: readonly SourceReference[]) =>
+      (readings ??= new NewReadings(plan.flatMap(({ added }) => added.references))).of(removed);
+    const merge = (part: EvidenceChanges, pairs: Decided, ids: readonly string[]) => {
+      const written = this.#merge(part, pairs, [...ids, ...this.#formerIds.present(ids).values()], newReading);
       for (const keys of written.touched) touched.push(keys);
       for (const id of written.gone) gone.add(id);
-      counts.records += part.added.records.length + part.removed.records.length;
-      counts.references += part.added.references.length + part.removed.references.length;
-    }
-    return { touched: eachOf(touched), gone: [...gone], ...counts };
+    };
+    const inForce = this.#formerIds.inDecisions(decided);
+    // Decisions may concern forms that did not change, so they are merged even when nothing else is.
+    const parts = plan.length === 0 && decidedIds.length > 0 ? [nothing] : plan;
+    for (const [at, part] of parts.entries()) merge(part, inForce, at === 0 ? decidedIds : []);
+    // A decision whose ids this change has replaced holds for their successors.
+    const renamed = [...inForce.same, ...inForce.different].filter((pair) => this.#formerIds.present(pair).size > 0);
+    if (renamed.length > 0) merge(nothing, this.#formerIds.inDecisions(decided), renamed.flat());
+    const count = (kind: keyof Evidence) =>
+      plan.reduce((sum, { added, removed }) => sum + added[kind].length + removed[kind].length, 0);
+    const counts = { records: count('records'), references: count('references') };
+    return { touched: eachOf(touched), gone: [...gone], ...counts, changedKeys: changedKeys() };
   }
 
   records(keys: readonly string[]): Map<string, SourceRecord> {
@@ -85,45 +93,7 @@ export class EvidenceRows {
     return this.#records.keysFrom(beginning);
   }
 
-  /** What differs from what is stored, in parts of bounded size; a record comes with its own strings. */
-  #plan({ records, references, whole, removed }: Required<Pick<EvidenceWrite, 'whole' | 'removed'>> & Evidence) {
-    const wanted = new Map(records.map((record) => [record.key, record]));
-    const strings = new Map<string, Map<number, SourceReference>>();
-    for (const reference of references) {
-      const own = strings.get(reference.record) ?? new Map<number, SourceReference>();
-      strings.set(reference.record, own.set(reference.order, reference));
-    }
-    const goes = new Set(removed);
-    const isWhole = new Set([...whole, ...removed]);
-    const parts: EvidenceChanges[] = [];
-    let part = { added: empty(), removed: empty() };
-    for (const keys of chunks([...new Set([...wanted.keys(), ...strings.keys(), ...isWhole])].sort(), 500)) {
-      const stored = this.#records.records(keys);
-      const printed = this.#records.strings(keys);
-      for (const key of keys) {
-        const [before, fetched] = [stored.get(key), wanted.get(key)];
-        // A source shows some aliases only when it is asked for them, so they outlive a newer record.
-        const after = fetched && withAliases(fetched, before?.aliases);
-        if (before !== undefined && (goes.has(key) || (after !== undefined && !isSame(before, after))))
-          part.removed.records.push(before);
-        if (after !== undefined && !goes.has(key) && !isSame(before, after)) part.added.records.push(after);
-        const given = goes.has(key) ? new Map<number, SourceReference>() : (strings.get(key) ?? new Map());
-        for (const [order, former] of printed.get(key) ?? []) {
-          const now = given.get(order);
-          if (now === undefined ? isWhole.has(key) : !isSame(former, now)) part.removed.references.push(former);
-        }
-        for (const [order, now] of given)
-          if (!isSame(printed.get(key)?.get(order), now)) part.added.references.push(now);
-        if (part.added.references.length + part.removed.references.length < batchSize) continue;
-        parts.push(part);
-        part = { added: empty(), removed: empty() };
-      }
-    }
-    const isEmpty = [part.added, part.removed].every((one) => one.records.length + one.references.length === 0);
-    return isEmpty ? parts : [...parts, part];
-  }
-
-  #merge(part: EvidenceChanges, decided: Decided, decidedIds: readonly string[]) {
+  #merge(part: EvidenceChanges, decided: Decided, decidedIds: readonly string[], newReading: NewReadings['of']) {
     const reader = new FormReader();
     const rows = new FormRows(this.#connection, reader);
     const naming = ({ records, references }: Evidence) => ({
@@ -153,7 +123,12 @@ export class EvidenceRows {
     this.#records.writeStrings(part, (reference) => formRows.get(reader.ofReference(reference).key) ?? null);
     // A work that lost a record cites less.
     const robbed = part.removed.records.flatMap(({ key }) => before.works.get(former.get(key)?.work ?? 0) ?? []);
-    this.#note(replaced, this.#carryKeys(before, change, rereadForms(part, reader)), {
+    const removed = groupBy(part.removed.references, (reference) => reader.ofReference(reference).key);
+    const reread = ({ key }: Form) => {
+      const now = removed.has(key) ? newReading(removed.get(key)!) : undefined;
+      return now && withPrints(reader.ofReference(now), [toPrint(now)]);
+    };
+    this.#note(replaced, this.#carryNames(before, change, replaced, reread), {
       elsewhere,
       citing: [...citing, ...robbed].filter((id) => replaced.rows.has(id)),
       references: [...part.added.references, ...part.removed.references],
@@ -166,12 +141,23 @@ export class EvidenceRows {
     return { touched: touched.map(hashedKeysOf), gone: [...replaced.gone.keys()] };
   }
 
-  #carryKeys({ forms, works }: Before, { merged }: MergedChange, reread: ReadonlyMap<string, string>): string[] {
+  /** Lets citation keys and ids follow their works. @returns the ids of papers whose key or aliases may have changed */
+  #carryNames(
+    { forms, works }: Before,
+    { merged }: MergedChange,
+    replaced: ReplacedWorks,
+    reread: (form: Form) => Form | undefined,
+  ): string[] {
     const former = groupBy(
       [...forms.values()].map(({ form }) => form),
       ({ key }) => works.get(forms.get(key)!.work)!,
     );
-    return carryKeys(this.#keys, former, merged, reread, (ids) => this.#papers.find(ids));
+    const find = (ids: readonly string[]) => this.#papers.find(ids);
+    const successors = findSuccessors({ former, works: merged.works, replaced, reread, find });
+    this.#formerIds.add(successors.ids);
+    this.#formerIds.remove([...replaced.rows.keys(), ...replaced.aliases.keys()]);
+    const heirs = [...successors.ids.values()].map((name) => replaced.aliases.get(name) ?? name);
+    return heirs.concat(carryKeys(this.#keys, merged, successors.works, find));
   }
 
   /** Where each form belongs after a merge, and whose citations change by that. */
@@ -289,12 +275,4 @@ function eachOf(lists: readonly (readonly number[])[]): Iterable<number> {
 }
 
 const none: Evidence = { records: [], references: [] };
-
-function empty(): { records: SourceRecord[]; references: SourceReference[] } {
-  return { records: [], references: [] };
-}
-
-/** Absent fields and those that are undefined are the same once stored. */
-function isSame(before: unknown, after: unknown): boolean {
-  return before !== undefined && isDeepStrictEqual(before, JSON.parse(JSON.stringify(after)));
-}
+const nothing: EvidenceChanges = { added: none, removed: none };

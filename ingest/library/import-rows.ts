@@ -109,7 +109,7 @@ export class ImportRows {
   affected({ rows, before, aliases, aliasesBefore }: ReplacedWorks): Pick<Changes, 'moves' | 'papers'> {
     const had = (id: string) => before.has(id) || aliasesBefore.has(id);
     const gained = [...rows.keys(), ...aliases.keys()].filter((id) => !had(id));
-    const lost = [...before, ...aliasesBefore].filter((id) => !rows.has(id) && !aliases.has(id));
+    const lost = [...before, ...aliasesBefore.keys()].filter((id) => !rows.has(id) && !aliases.has(id));
     const joined = this.#known(gained).flatMap((from) => {
       const to = aliases.get(from);
       return to === undefined ? [] : [{ from, to }];

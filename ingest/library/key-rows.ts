@@ -1,6 +1,7 @@
 /**
  * Citation keys. A key is assigned once and its row stays, also when its paper is merged or removed, so that a `\cite` never
- * comes to mean another paper. Of a paper's rows the first by rank, then by age, is its key; the others are reserved.
+ * comes to mean another paper. Of a paper's rows the first by rank, then by age, is its key; the others are its
+ * former keys.
  */
 import { groupBy } from '../../graph/model/group-by.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
@@ -11,11 +12,19 @@ import { idList, runForAll } from '../../graph/sqlite/documents.ts';
 /** `own`: a bibliography of the user has the key. `formerlyOwn`: none has it any more, and none has another for the paper. */
 const ranks = { made: 0, formerlyOwn: 1, own: 2 } as const;
 
-type KeyRow = readonly [paper: string, key: string, rank: number];
+type KeyRow = readonly [paper: string, key: string, rank: number, n: number];
+
+export interface ChangedKey {
+  readonly paper: string;
+  readonly from: string;
+  readonly to: string;
+}
 
 /** Methods that write return the ids of papers whose key may have changed. */
 export class KeyRows {
   readonly #connection: Connection;
+  /** While changes are watched: the last row number at the start, and the papers of the keys that exports had then. */
+  #watched: { readonly last: number; readonly papers: Map<string, string>; readonly seen: Set<string> } | null = null;
 
   constructor(connection: Connection) {
     this.#connection = connection;
@@ -24,6 +33,35 @@ export class KeyRows {
   /** By paper id; aliases are not followed. */
   of(ids: readonly string[]): Map<string, string> {
     return new Map([...this.#rows(ids)].map(([id, [first]]) => [id, first![1]]));
+  }
+
+  /** The keys that each paper had before its present one, by paper id. */
+  formerOf(ids: readonly string[]): Map<string, string[]> {
+    return new Map([...this.#rows(ids)].map(([id, rows]) => [id, rows.slice(1).map(([, key]) => key)]));
+  }
+
+  /** Paper ids by present or former key. Case counts in a key without a digit, which may also be a paper's name. */
+  papersWith(keys: readonly string[]): Map<string, string> {
+    const holders = this.#holders(keys);
+    return new Map(
+      keys.flatMap((key) => {
+        const [paper, stored] = holders.get(key.toLowerCase()) ?? [];
+        return paper !== undefined && (stored === key || /\d/.test(key)) ? [[key, paper] as const] : [];
+      }),
+    );
+  }
+
+  /** @returns a function that ends the watch, and tells which keys were replaced meanwhile */
+  watch(): () => ChangedKey[] {
+    const [last] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) FROM citation_keys')!;
+    const papers = new Map<string, string>();
+    this.#watched = { last, papers, seen: new Set() };
+    return () => {
+      this.#watched = null;
+      const now = this.of([...papers.values()]);
+      const all = [...papers].map(([from, paper]) => ({ paper, from, to: now.get(paper) ?? from }));
+      return all.filter(({ from, to }) => from !== to).sort((a, b) => (a.from < b.from ? -1 : 1));
+    };
   }
 
   /** Stores keys by paper id, except those that are taken. */
@@ -52,6 +90,7 @@ export class KeyRows {
   /** Hands all keys of some ids to other ids, all at once. */
   move(moves: ReadonlyMap<string, string>): string[] {
     const rows = [...this.#rows([...moves.keys()]).values()].flat();
+    this.#noteKeys(rows.flatMap(([paper]) => [paper, moves.get(paper)!]));
     for (const [paper, key] of rows) this.#hand(key, moves.get(paper)!);
     return rows.map(([paper]) => moves.get(paper)!);
   }
@@ -84,6 +123,7 @@ export class KeyRows {
     const dropped = [...before.values()]
       .flat()
       .filter(([paper, key, rank]) => rank === ranks.own && !own.get(paper)!.includes(key));
+    this.#noteKeys(dropped.map(([paper]) => paper));
     for (const [paper, key] of dropped) {
       const isCurrent = before.get(paper)![0]![1] === key;
       this.#rank(key, isCurrent ? ranks.formerlyOwn : ranks.made);
@@ -95,10 +135,11 @@ export class KeyRows {
     for (const [paper, key] of claims) {
       const [holder = paper, , rank] = holders.get(key.toLowerCase()) ?? [];
       if (rank === ranks.own) continue;
-      holders.set(key.toLowerCase(), [paper, key, ranks.own]);
+      holders.set(key.toLowerCase(), [paper, key, ranks.own, 0]);
       granted.push([paper, key]);
       changed.push(paper, holder);
     }
+    this.#noteKeys(changed);
     runForAll(
       this.#connection,
       (rows) => `INSERT OR REPLACE INTO citation_keys (paper, key, rank)
@@ -109,6 +150,15 @@ export class KeyRows {
       for (const [, key, rank] of reserved) if (rank === ranks.formerlyOwn) this.#rank(key, ranks.made);
     }
     return changed;
+  }
+
+  /** Notes the keys of papers before their first change. */
+  #noteKeys(ids: readonly string[]): void {
+    if (this.#watched === null) return;
+    const { last, papers, seen } = this.#watched;
+    for (const [paper, [first]] of this.#rows(ids.filter((id) => !seen.has(id))))
+      if (first![3] <= last) papers.set(first![1], paper);
+    for (const id of ids) seen.add(id);
   }
 
   #without(papers: readonly StoredPaper[]): StoredPaper[] {
@@ -128,7 +178,7 @@ export class KeyRows {
   #select(column: 'paper' | 'key', values: readonly string[]): KeyRow[] {
     if (values.length === 0) return [];
     return this.#connection.all<KeyRow>(
-      `SELECT k.paper, k.key, k.rank FROM json_each(?) AS asked CROSS JOIN citation_keys AS k ON k.${column} = asked.value
+      `SELECT k.paper, k.key, k.rank, k.n FROM json_each(?) AS asked CROSS JOIN citation_keys AS k ON k.${column} = asked.value
          ORDER BY k.rank DESC, k.n`,
       [idList(values)],
     );
@@ -137,6 +187,7 @@ export class KeyRows {
   #hand(key: string, paper: string): void {
     const sql = 'UPDATE citation_keys SET first_paper = coalesce(first_paper, paper), paper = ? WHERE key = ?';
     this.#connection.run(sql, [paper, key]);
+    if (this.#watched?.papers.has(key)) this.#watched.papers.set(key, paper);
   }
 
   #rank(key: string, rank: number): void {

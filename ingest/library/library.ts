@@ -8,6 +8,7 @@ import { bodies, canonicalJson } from '../../graph/sqlite/documents.ts';
 import { openWriter } from '../../graph/sqlite/open-file.ts';
 import { ChangeNotes } from './change-notes.ts';
 import { EvidenceRows } from './evidence-rows.ts';
+import { FormerIds } from './former-ids.ts';
 import { ImportRows } from './import-rows.ts';
 import { KeyRows } from './key-rows.ts';
 import { ListRows } from './list-rows.ts';
@@ -44,6 +45,7 @@ export class Library {
   readonly papers: PaperEvidence;
   readonly imports: ImportRows;
   readonly keys: KeyRows;
+  readonly formerIds: FormerIds;
   readonly pending: PendingReferences;
   readonly notes: ChangeNotes;
   readonly search: WorkSearch;
@@ -59,6 +61,7 @@ export class Library {
     this.notes = new ChangeNotes(connection);
     this.imports = new ImportRows(connection);
     this.keys = new KeyRows(connection);
+    this.formerIds = new FormerIds(connection);
     this.pending = new PendingReferences(connection);
     this.graph = new WorkGraph(connection);
     this.search = new WorkSearch(connection, this.works);

@@ -6,6 +6,7 @@ import { idList } from '../../graph/sqlite/documents.ts';
 import type { SourceRecord, SourceReference } from '../evidence.ts';
 import { combineInfluence } from '../works/influence.ts';
 import { confidenceOf } from '../works/merge-forms.ts';
+import { FormerIds } from './former-ids.ts';
 import type { ImportRows } from './import-rows.ts';
 import { KeyRows } from './key-rows.ts';
 import { versionEvidence } from './version-evidence.ts';
@@ -24,15 +25,26 @@ export class PaperEvidence {
   readonly #connection: Connection;
   readonly #works: WorkRows;
   readonly #imports: ImportRows;
+  readonly #former: FormerIds;
 
   constructor(connection: Connection, works: WorkRows, imports: ImportRows) {
     this.#connection = connection;
     this.#works = works;
     this.#imports = imports;
+    this.#former = new FormerIds(connection);
   }
 
-  /** By id or alias: works, and papers that only a ready-made graph has. Unknown ids are absent. */
+  /** By id, alias or former id: works, and papers that only a ready-made graph has. Unknown ids are absent. */
   find(ids: readonly string[]): Map<string, StoredPaper> {
+    const found = this.#findPresent(ids);
+    const renamed = this.#former.present(ids.filter((id) => !found.has(id)));
+    if (renamed.size === 0) return found;
+    const successors = this.#findPresent([...renamed.values()]);
+    for (const [id, now] of renamed) if (successors.has(now)) found.set(id, successors.get(now)!);
+    return found;
+  }
+
+  #findPresent(ids: readonly string[]): Map<string, StoredPaper> {
     const works = this.#works.find(ids);
     const found = new Map([...works].map(([id, { paper }]) => [id, paper]));
     const others = this.#imports.find(ids.filter((id) => !found.has(id)));
@@ -48,6 +60,15 @@ export class PaperEvidence {
       [idList(keys)],
     );
     return [...this.#works.numbered(rows.map(([work]) => work)).values()];
+  }
+
+  /** The id of the work that one reference of a record means. */
+  citedAt(record: string, order: number): string | undefined {
+    return this.#connection.get<[string]>(
+      `SELECT w.id FROM source_records AS r CROSS JOIN reference_strings AS s ON s.record = r.n
+         CROSS JOIN forms AS f ON f.n = s.form CROSS JOIN works AS w ON w.n = f.work WHERE r.key = ? AND s.position = ?`,
+      [record, order],
+    )?.[0];
   }
 
   recordsOf(paper: string): PaperRecord[] {
@@ -116,7 +137,11 @@ export class PaperEvidence {
   /** What leads to papers, and what they cite. @param ids no aliases */
   connected(ids: readonly string[]): Pick<FollowedPapers, 'aliases' | 'citations'> {
     const aliases = [...this.#works.aliasesOf(ids)].flatMap(([paper, all]) => all.map((alias) => ({ alias, paper })));
-    return { aliases, citations: this.#citationsOf(ids, aliases) };
+    const ownerOf = new Map([
+      ...ids.map((id) => [id, id] as const),
+      ...aliases.map(({ alias, paper }) => [alias, paper] as const),
+    ]);
+    return { aliases: aliases.concat(this.#former.aliasesOf(ownerOf)), citations: this.#citationsOf(ids, ownerOf) };
   }
 
   /** Works first, then papers that only a ready-made graph has. */
@@ -139,7 +164,7 @@ export class PaperEvidence {
     )![0];
   }
 
-  #citationsOf(ids: readonly string[], aliases: readonly Alias[]): Citation[] {
+  #citationsOf(ids: readonly string[], ownerOf: ReadonlyMap<string, string>): Citation[] {
     const pairs = new Map<string, { ends: [string, string]; sources: Set<string>; strings: ToldString[] }>();
     const pairOf = (citing: string, cited: string) => {
       const key = `${citing}\n${cited}`;
@@ -152,10 +177,6 @@ export class PaperEvidence {
       pair.sources.add(source);
       if (influence !== null) pair.strings.push({ record, influence: JSON.parse(influence) as object });
     }
-    const ownerOf = new Map([
-      ...ids.map((id) => [id, id] as const),
-      ...aliases.map(({ alias, paper }) => [alias, paper] as const),
-    ]);
     const imported = this.#imports.referencesOf([...ownerOf.keys()]);
     const cited = this.#works.find([...new Set(imported.flatMap((one) => one.cited))]);
     for (const { id, source, cited: all } of imported) {

@@ -107,6 +107,17 @@ CREATE TABLE released_matches (list TEXT NOT NULL, entry TEXT NOT NULL, papers T
 ${keepMatches};
 `;
 
+/** `now`: a present id or alias. Keys remember some ids that earlier releases dropped. */
+const formerIds = `
+CREATE TABLE former_ids (id TEXT PRIMARY KEY, now TEXT NOT NULL) WITHOUT ROWID;
+CREATE INDEX former_ids_by_now ON former_ids (now);
+INSERT OR IGNORE INTO former_ids SELECT first_paper, paper FROM citation_keys
+  WHERE first_paper IS NOT NULL AND first_paper <> paper
+    AND first_paper NOT IN (SELECT id FROM works) AND first_paper NOT IN (SELECT alias FROM work_aliases);
+UPDATE library_state SET change = change + 1 WHERE EXISTS (SELECT 1 FROM former_ids);
+INSERT OR REPLACE INTO changed_papers SELECT now, (SELECT change FROM library_state) FROM former_ids;
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -117,6 +128,8 @@ export const libraryPart: SchemaPart = {
     pendingReferences,
     releasedMatches,
     indexFormsAgain,
+    formerIds,
+    keepMatches,
   ],
 };
 

@@ -15,7 +15,8 @@ export interface ReplacedWorks {
   readonly gone: ReadonlyMap<string, string | null>;
   /** Ids that were there before. */
   readonly before: ReadonlySet<string>;
-  readonly aliasesBefore: ReadonlySet<string>;
+  /** The aliases that were there before, each with its work's former id. */
+  readonly aliasesBefore: ReadonlyMap<string, string>;
   /** The present aliases, each with its work's id. */
   readonly aliases: ReadonlyMap<string, string>;
 }
@@ -89,7 +90,7 @@ export class WorkRows {
       changed,
       gone: new Map(leaving.map((id) => [id, owners.get(id) ?? null])),
       before: new Set(known.keys()),
-      aliasesBefore: new Set(aliasesBefore.keys()),
+      aliasesBefore,
       aliases: owners,
     };
   }

@@ -96,7 +96,8 @@ function reachedWorks(library: Library, citations: readonly WorkCitation[]): Set
   const roots = new Set(library.graph.listed());
   for (const work of library.graph.ofSources([...collectionSources(library)])) roots.add(work);
   for (const work of library.graph.imported()) roots.add(work);
-  const expanded = [...library.works.find(expandedPapers(library)).values()].map(({ n }) => n);
+  const ids = [...library.papers.find(expandedPapers(library)).values()].map(({ id }) => id);
+  const expanded = [...library.works.find(ids).values()].map(({ n }) => n);
   for (;;) {
     const reached = reachedFrom(roots, citations);
     const more = expanded.filter((work) => reached.has(work) && !roots.has(work));

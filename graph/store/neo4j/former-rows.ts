@@ -18,7 +18,7 @@ const described = [
 ];
 const paperFields = ['id', 'status', ...described];
 const recordFields = ['key', 'source', 'paper', 'provenance', ...described];
-const referenceFields = ['record', 'order', 'raw', ...cited];
+const referenceFields = ['record', 'order', 'raw', 'paper', ...cited];
 const listFields = ['id', 'title', 'url', 'origin', 'text', 'fingerprint'];
 const jobFields = ['id', 'kind', 'status', 'startedAt', 'finishedAt', 'detail'];
 

@@ -20,6 +20,7 @@ export function readFormerStore(former: Connection, target: Connection): void {
   keepReleasedKeys(target, formerPapers(former), new Set(listed));
   readEvidence(library, former, imports, lists);
   for (const name of imports) readReadyGraph(library, former, name);
+  keepFormerIds(library, former, lists);
   for (const list of lists) writeFormerEntries(library, list);
   library.putJobs(jobs.filter(({ kind }) => kind !== 'import'));
 }
@@ -46,8 +47,7 @@ function readEvidence(
   const { decided } = checkDecided(
     new Map([...library.lists.decisions()].map(([id, json]) => [id, parseDecisions(json, `decisions of list ${id}`)])),
   );
-  // A list's references were filed under its id; now they are under its origin.
-  const listKeys = new Map(lists.map(({ formerId, list }) => [`list:${formerId}`, `list:${list.origin}`]));
+  const listKeys = listKeysOf(lists);
   const skipped = new Set(former.all<[string]>("SELECT 'list:' || (body ->> 'id') FROM former_lists").flat());
   const keys = former
     .all<[string]>('SELECT key FROM former_records UNION SELECT record FROM former_reference_strings ORDER BY 1')
@@ -77,6 +77,43 @@ function readEvidence(
     decided,
     decidedIds: [...decided.same, ...decided.different].flat(),
   });
+}
+
+/** Today's merge may give a paper another id. Its former id and its key follow its records, or else its references. */
+function keepFormerIds(library: Library, former: Connection, lists: readonly FormerList[]): void {
+  const listKeys = listKeysOf(lists);
+  const ids = former.all<[string]>('SELECT id FROM former_papers').flat();
+  const lost = [...chunks(ids, rowsAtOnce)].flatMap((part) => {
+    const found = library.papers.find(part);
+    return part.filter((id) => !found.has(id));
+  });
+  if (lost.length === 0) return;
+  const records = former.all<[string, string]>(
+    'SELECT paper, key FROM former_records WHERE paper IN (SELECT value FROM json_each(?))',
+    [JSON.stringify(lost)],
+  );
+  const successors = new Map<string, string>();
+  for (const [id, key] of records) for (const now of library.papers.ofRecords([key])) successors.set(id, now.id);
+  for (const [id, record, order] of printedAs(former, lost)) {
+    const now = successors.get(id) ?? library.papers.citedAt(listKeys.get(record) ?? record, order);
+    if (now !== undefined) successors.set(id, now);
+  }
+  library.formerIds.add(successors);
+  library.keys.move(successors);
+  library.notes.note({ papers: [...successors.values()] });
+}
+
+function printedAs(former: Connection, papers: readonly string[]) {
+  return former.all<[paper: string, record: string, order: number]>(
+    `SELECT body ->> 'paper', record, body ->> 'order' FROM former_reference_strings
+       WHERE body ->> 'paper' IN (SELECT value FROM json_each(?))`,
+    [JSON.stringify(papers)],
+  );
+}
+
+/** A list's references were filed under its id; now they are under its origin. */
+function listKeysOf(lists: readonly FormerList[]): Map<string, string> {
+  return new Map(lists.map(({ formerId, list }) => [`list:${formerId}`, `list:${list.origin}`]));
 }
 
 /** Its papers have records of its own, and its citations bear its name. */

@@ -10,13 +10,13 @@ import { temporaryLibrary } from '../../../support/temporary-store.ts';
 
 const decided = { same: [], different: [] };
 
-/** Everything that a graph is to have, and what every string means. */
+/** Everything that a graph is to have, and what every string means. Keys and former ids depend on history. */
 function contentsOf(library: Library) {
   const { papers, aliases, citations } = library.papers.followed([...library.papers.allIds()]);
   const references = papers.flatMap(({ id }) => library.papers.referencesOf(id));
   return {
     papers: sorted(papers.map(({ citationKey: _, ...paper }) => paper)),
-    aliases: sorted(aliases),
+    aliases: sorted(aliases.filter(({ alias }) => library.formerIds.present([alias]).size === 0)),
     citations: sorted(citations),
     references: sorted(references.map(({ record, order, paper, rule }) => [record, order, paper, rule])),
   };
