@@ -17,7 +17,13 @@ export async function questionCommand<N extends QuestionName>(name: N, given: Gi
     questions[name].handle(input, questionContext(engine, undefined, reportMeanings)),
   );
   if (given.json === true) return void process.stdout.write(`${JSON.stringify(answer)}\n`);
-  const view = { limit: Number.POSITIVE_INFINITY, evidence: given.evidence === true, columns: process.stdout.columns };
+  const view = {
+    limit: Number.POSITIVE_INFINITY,
+    evidence: given.evidence === true,
+    columns: process.stdout.columns,
+    all: given.all === true,
+    layout: given.dense === true ? 'dense' : given.themes === true ? 'themes' : undefined,
+  } as const;
   process.stdout.write(printable(`${namedTexts[name](answer, view)}\n`));
   const notes = answerNotes(answer, view, () => 'a higher --limit shows more');
   if (notes !== null) process.stderr.write(printable(`\n${notes}\n`));

@@ -57,7 +57,7 @@ function addQuestion<N extends QuestionName>(server: McpServer, engine: Engine, 
         questionContext(engine, signal, (_, [meant]) => subjects.push(meant)),
       );
       // Without columns a tree is an outline, which has the titles.
-      const view = { of: subjects[0], limit: Number.POSITIVE_INFINITY, list: withWholeTitles, columns: 0 };
+      const view = { of: subjects[0], limit: Number.POSITIVE_INFINITY, list: withWholeTitles, columns: 0, all: true };
       return told(question.say(input, ...subjects), answer, namedTexts[name](answer, view), view);
     }),
   );

@@ -13,7 +13,12 @@ const directions = () => [
 /** Options that only a terminal has. One with the name of a parameter replaces that parameter's option. */
 const terminalOptions: Partial<Record<QuestionName, () => Option[]>> = {
   lineage: directions,
-  tree: directions,
+  tree: () => [
+    ...directions(),
+    new Option('--themes', 'by lines of work (the default, unless most papers have short names)').conflicts('dense'),
+    new Option('--dense', 'as one tree'),
+    new Option('--all', 'every paper of each theme, not only its best').implies({ themes: true }).conflicts('dense'),
+  ],
   prerequisites: () => [new Option('--evidence', 'the counts behind each reason too')],
   plan: () => [
     new Option('--known <file>', 'papers that you know already: one a line, or the read.json that the page keeps'),

@@ -12,9 +12,11 @@ import {
   labelsOf,
   type Paper,
   type PaperDetails,
+  type StemmaAnswer,
   type Subject,
   treeCount,
 } from '../../graph/index.ts';
+import { opensWithThemes } from '../../graph/layout/picture-labels.ts';
 import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
 import { summaryInWords } from '../../graph/model/summary.ts';
@@ -29,6 +31,7 @@ import { systemInWords, systemsInWords } from './answers/systems.ts';
 import { topicsInWords } from './answers/topics.ts';
 import { type AnyAnswer, completenessNote, largeTopicNote, notFetchedNote } from './completeness-note.ts';
 import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
+import { drawThemes } from './themes-text.ts';
 import { drawTree } from './tree-text.ts';
 
 const shownPapersOfAuthor = 5;
@@ -47,6 +50,18 @@ export interface View {
   readonly list?: PaperList;
   readonly evidence?: boolean;
   readonly columns?: number | undefined;
+  /** How a tree is drawn; by default as suits its papers. */
+  readonly layout?: 'themes' | 'dense' | undefined;
+  /** Every paper of each theme. */
+  readonly all?: boolean;
+}
+
+function showsThemes({ papers, themes }: StemmaAnswer, { layout }: Pick<View, 'layout'>): boolean {
+  if (layout !== undefined) return layout === 'themes' && themes.length > 0;
+  return opensWithThemes(
+    papers.map(({ paper }) => paper),
+    themes,
+  );
 }
 
 type Texts<T> = { readonly [N in keyof T]: (answer: T[N], view: View) => string };
@@ -54,7 +69,10 @@ type Texts<T> = { readonly [N in keyof T]: (answer: T[N], view: View) => string 
 /** For the questions of the catalog. */
 export const namedTexts: Texts<QuestionAnswers> = {
   lineage: lineageInWords,
-  tree: (answer, { columns = usualColumns }) => drawTree(answer, columns),
+  tree: (answer, view) => {
+    const { columns = usualColumns, all = false } = view;
+    return showsThemes(answer, view) ? drawThemes(answer, columns, all) : drawTree(answer, columns);
+  },
   prerequisites: (answer, { evidence = false }) => prerequisitesInWords(answer, evidence),
   plan: planInWords,
   path: pathsInWords,
@@ -91,7 +109,7 @@ export function answerInWords<A extends keyof Answers>({ question, answer }: Ans
  */
 export function answerNotes(
   answer: AnyAnswer,
-  { of, limit = usualPapers }: Pick<View, 'of' | 'limit'>,
+  { of, limit = usualPapers, ...view }: Pick<View, 'of' | 'limit' | 'layout' | 'all'>,
   toSeeMore = (papers: number) => `"top ${papers}" shows more`,
 ): string | null {
   const notes: string[] = [];
@@ -106,7 +124,9 @@ export function answerNotes(
     const root = answer.roots.length === 1 ? `${describePaper(answer.roots[0]!.paper)}: ` : '';
     notes.push(`${root}${treeCount(answer)}.`);
     if (answer.inPassing > 0) notes.push('--passing shows them.');
-    if ([...answer.roots, ...answer.papers].some(({ listed }) => listed)) notes.push('★: on a reading list.');
+    if (showsThemes(answer, view)) {
+      if (view.all !== true) notes.push('--all lists every one; --dense draws them as one tree.');
+    } else if ([...answer.roots, ...answer.papers].some(({ listed }) => listed)) notes.push('★: on a reading list.');
   }
   const cut = of === undefined ? null : largeTopicNote(of);
   if (cut !== null) notes.push(cut);

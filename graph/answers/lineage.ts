@@ -48,6 +48,14 @@ export type LineageQuery = Lineage['query'];
 const listed = z.boolean().describe('Whether a reading list names it');
 const hidden = z.int().describe('Papers below it that the limit cut off');
 
+const theme = z.strictObject({
+  name: z.string(),
+  papers: z.array(z.string()).describe('Ids of its papers in this answer, the best first'),
+  first: z.string().describe('Id of the paper to start with'),
+  size: z.int().describe('Its papers before the limit'),
+  years: z.strictObject({ from: z.int(), to: z.int() }).nullable(),
+});
+
 export const stemma = z
   .strictObject({
     query,
@@ -62,6 +70,7 @@ export const stemma = z
             .nullable()
             .describe('Id of the root or paper it hangs from; null when all between were left out'),
           nearness: z.number().nullable().describe('Co-citation and coupling with its parent, from about -1 to 2'),
+          relevance: z.number().describe('Up to 1; low if it descends only through papers that merely use a root'),
           why: z
             .string()
             .nullable()
@@ -71,6 +80,9 @@ export const stemma = z
         }),
       )
       .describe('By depth, then year (none last), then id'),
+    themes: z
+      .array(theme)
+      .describe('Its lines of work, the weightiest first; none in a small tree. A paper is in one at most'),
     citations: z.array(citation).describe('All between roots and papers shown: those that are no branch too'),
     truncated,
     inPassing: z
@@ -87,6 +99,7 @@ export const stemma = z
   });
 
 export type StemmaAnswer = Answer<typeof stemma>;
+export type Theme = StemmaAnswer['themes'][number];
 export type StemmaPaper = StemmaAnswer['papers'][number];
 
 export const field = z

@@ -21,6 +21,7 @@ interface WeighedPaper {
   readonly paper: { readonly id: string; readonly counts: { readonly citations: number; readonly worldwide?: number } };
   readonly parent: string | null;
   readonly listed?: boolean;
+  readonly relevance?: number;
 }
 
 /**
@@ -53,9 +54,12 @@ export function paperWeights(
   const strengthOf = byLink(citations.map(({ citing, cited, strength }) => [citing, cited, strength]));
   const parents = new Map(papers.map(({ paper, parent }) => [paper.id, parent]));
   return new Map(
-    papers.map(({ paper: { id, counts }, listed }) => {
+    papers.map(({ paper: { id, counts }, listed, relevance = 1 }) => {
       let weight =
-        (1 + counts.citations) * Math.log2(2 + (counts.worldwide ?? counts.citations)) * (listed ? listedWeight : 1);
+        relevance *
+        (1 + counts.citations) *
+        Math.log2(2 + (counts.worldwide ?? counts.citations)) *
+        (listed ? listedWeight : 1);
       for (let at = id, parent = parents.get(at); typeof parent === 'string'; at = parent, parent = parents.get(at)) {
         weight *= strengthOf(at, parent) || 1;
       }

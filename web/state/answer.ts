@@ -13,6 +13,8 @@ export interface AnswerPaper {
   readonly parent: string | null;
   /** Why it is shown there; null where nothing is said. */
   readonly why: string | null;
+  /** Up to 1; low if it descends only through papers that merely use a root. */
+  readonly relevance?: number;
   /** Papers below it that the limit cut off: "n more". */
   readonly hidden: number;
   /** A reading list names it. */

@@ -4,7 +4,8 @@
  */
 import type { LineageQuery, StemmaAnswer } from '../../answers/lineage.ts';
 import { familyTree, type TreePaper } from '../../lineage/descent/family-tree.ts';
-import { cutTree } from '../../lineage/descent/family-tree-cut.ts';
+import { cutTree, worthOf } from '../../lineage/descent/family-tree-cut.ts';
+import { relevanceOf } from '../../lineage/descent/relevance.ts';
 import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
 import type { ShownPaper } from '../../lineage/paths/shown-papers.ts';
 import type { Citation } from '../../model/citation.ts';
@@ -17,6 +18,7 @@ import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { measuredReason, statedReason } from '../papers/why-descent.ts';
 import { nearness } from './released/fields.ts';
 import { landmarksAmong, treeCandidates } from './tree-candidates.ts';
+import { treeThemes } from './tree-themes.ts';
 
 export interface StemmaQuery extends LineageQuery {
   /** Papers of the answer whose branches are shown whole, beyond the limit; ids that are not in it change nothing. */
@@ -45,11 +47,9 @@ export async function stemmaOf(
   const landmarks = landmarksAmong(graph, facts, considered.papers, query.limit);
   const kept = passing ? 'all' : new Set([...landmarks, ...numbers.filter((paper) => listed.has(paper))]);
   const whole = familyTree(graph, facts, roots, numbers, query.direction, kept);
-  const { papers: tree, hidden } = cutTree(graph, whole, query.limit, opened, {
-    listed,
-    landmarks,
-    worldwide: facts.worldwide,
-  });
+  const relevance = query.direction === 'descendants' ? relevanceOf(graph, facts, roots, whole) : undefined;
+  const worth = worthOf(graph, whole, facts.worldwide, relevance);
+  const { papers: tree, hidden } = cutTree(graph, whole, query.limit, opened, { listed, landmarks, worth });
   const papers = await NumberedPapers.fetch(store, loaded, [...roots, ...tree.map(({ paper }) => paper)]);
   const walked = new Map(considered.papers.map((shown) => [shown.paper, shown]));
   const all = papers.all();
@@ -68,10 +68,17 @@ export async function stemmaOf(
       depth: walked.get(each.paper)!.depth,
       parent: each.parent === null ? null : papers.id(each.parent),
       nearness: each.parent === null ? null : nearness(graph, each.paper, each.parent, roots.includes(each.parent)),
+      relevance: Number((relevance?.get(each.paper) ?? 1).toPrecision(2)),
       why: reasons.of(each),
       hidden: hidden.get(each.paper) ?? 0,
       listed: listed.has(each.paper),
     })),
+    themes: await treeThemes(store, loaded, facts, {
+      whole,
+      worth,
+      papers,
+      shown: new Set(tree.map(({ paper }) => paper)),
+    }),
     citations,
     truncated,
     inPassing: considered.total - (truncated?.total ?? whole.length),

@@ -19,8 +19,8 @@ export interface CutPreferences {
   readonly listed?: ReadonlySet<number>;
   /** Kept next. */
   readonly landmarks?: ReadonlySet<number>;
-  /** Worldwide citations by paper number; 0: unknown. */
-  readonly worldwide?: Uint32Array;
+  /** See `worthOf`. */
+  readonly worth?: ReadonlyMap<number, number>;
 }
 
 /** What the logarithm of worldwide citations counts beside that of citations in the answer. */
@@ -36,13 +36,13 @@ export function cutTree(
   tree: readonly TreePaper[],
   limit: number,
   opened: ReadonlySet<number> = new Set(),
-  { listed, landmarks, worldwide }: CutPreferences = {},
+  { listed, landmarks, worth = worthOf(graph, tree) }: CutPreferences = {},
 ): CutTree {
   if (tree.length <= limit) return { papers: tree, hidden: new Map() };
   const parentOf = new Map(tree.map(({ paper, parent }) => [paper, parent]));
   const kept = new Set<number>();
   const rank = (paper: number): number => (listed?.has(paper) ? 0 : landmarks?.has(paper) ? 1 : 2);
-  for (const paper of byWorth(graph, tree, worldwide).sort((a, b) => rank(a) - rank(b))) {
+  for (const paper of [...worth.keys()].sort((a, b) => rank(a) - rank(b))) {
     const branch: number[] = [];
     for (let at: number | null = paper; at !== null && parentOf.has(at) && !kept.has(at); at = parentOf.get(at)!) {
       branch.push(at);
@@ -64,10 +64,17 @@ export function cutTree(
 }
 
 /**
- * Worth: how surely a paper belongs to the root, times the logarithm of what else in the answer cites it. Below the root a citation
+ * Returns the worth of each paper, the highest first: how surely a paper belongs to the root, times the logarithm of what else in the answer cites it. Below the root a citation
  * counts as surely as the citing paper comes from the root itself. Above it, what its parent alone cites goes first.
+ * @param worldwide citations by paper number; 0: unknown
+ * @param relevance see `relevanceOf`
  */
-function byWorth(graph: CitationGraph, tree: readonly TreePaper[], worldwide: Uint32Array | undefined): number[] {
+export function worthOf(
+  graph: CitationGraph,
+  tree: readonly TreePaper[],
+  worldwide?: Uint32Array,
+  relevance?: ReadonlyMap<number, number>,
+): Map<number, number> {
   const certainties = certaintyOfBranches(tree);
   const [all, sure] = [new Map<number, number>(), new Map<number, number>()];
   for (const [citing, references] of referencesAmong(graph, [...certainties.keys()], 'all')) {
@@ -82,12 +89,10 @@ function byWorth(graph: CitationGraph, tree: readonly TreePaper[], worldwide: Ui
       const isAbove = parent !== null && parent > paper;
       const cited = isAbove ? aloneCited + (all.get(paper) ?? 0) - 1 : 1 + (sure.get(paper) ?? 0);
       const fame = Math.log2(1 + cited) + worldwideWeight * Math.log2(1 + (worldwide?.[paper] ?? 0));
-      return [paper, certainties.get(paper)! * fame] as const;
+      return [paper, certainties.get(paper)! * fame * (relevance?.get(paper) ?? 1)] as const;
     }),
   );
-  return [...worth]
-    .sort(([a, worthA], [b, worthB]) => worthB - worthA || compareByAge(graph, a, b))
-    .map(([paper]) => paper);
+  return new Map([...worth].sort(([a, worthA], [b, worthB]) => worthB - worthA || compareByAge(graph, a, b)));
 }
 
 /** The certainty of a paper's own link, times what every link between it and the root hands on. */

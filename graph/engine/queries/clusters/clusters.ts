@@ -3,18 +3,20 @@
 import type { Cluster, ClustersAnswer, ClustersQuery } from '../../../answers/clusters.ts';
 import { paperFlags } from '../../../lineage/arrays/citation-graph.ts';
 import { identity } from '../../../lineage/arrays/compressed-rows.ts';
-import { clusterLabels } from '../../../lineage/clusters/cluster-labels.ts';
+import { keyPapersOf } from '../../../lineage/clusters/key-papers.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
 import { completenessOf } from '../../papers/completeness.ts';
 import { listedPapers } from '../../papers/listed-papers.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { dividedGraph, mostCitedOf, mostDivided } from './divided-graph.ts';
-import { subjectNames } from './subject-names.ts';
-import { subjectParts, withPapers } from './subject-parts.ts';
+import { groupNames } from './group-names.ts';
+import { type SubjectParts, subjectParts, withPapers } from './subject-parts.ts';
 
 /** Named of each subject. */
 const keyPapers = 6;
+/** A cluster with fewer records is named by its cited works too. */
+const minRecords = 5;
 /** How many of its most cited papers a subject lists in a large graph. */
 const mostMembers = 500;
 /** The most cited papers of all are named too: a picture of the field needs their subjects. */
@@ -31,30 +33,31 @@ export async function clustersOf(
   const named = await namedMembers(store, loaded);
   const everyRecorded = membersOf(loaded, best, false);
   const [recorded, stubs] = [everyRecorded.map(named), membersOf(loaded, best, true).map(named)];
-  const among = [...recorded, ...stubs].flat().sort((a, b) => a - b);
-  const titles = await titlesOf(store, loaded, among);
-  const labels = clusterLabels(graph, best.clusterOf, best.clusterCount, titles, { papers: keyPapers, among });
   const shown = Array.from(best.sizes.keys()).filter((number) => best.sizes[number]! >= query.smallest);
   const unsure = new Set(between);
   const members = recorded.map((papers, number) => [...papers, ...(query.stubs ? stubs[number]! : [])]);
-  const names = subjectNames(facts, recorded, labels, titles);
-  const partsOf = new Map(shown.map((number) => [number, subjectParts(loaded, facts, recorded[number]!, titles)]));
+  const keys = recorded.map((papers, number) =>
+    keyPapersOf(graph, [...papers, ...stubs[number]!], keyPapers, (citing) => best.clusterOf[citing] === number),
+  );
+  const naming = shown.map((number) =>
+    recorded[number]!.length < minRecords ? [...recorded[number]!, ...stubs[number]!] : recorded[number]!,
+  );
+  const names = await groupNames(store, loaded, facts, naming);
+  const partsOf = new Map<number, SubjectParts>();
+  for (const number of shown) partsOf.set(number, await subjectParts(store, loaded, facts, recorded[number]!));
   const papers = await NumberedPapers.fetch(
     store,
     loaded,
-    shown.flatMap((number) => [
-      ...labels[number]!.papers,
-      ...partsOf.get(number)!.parts.flatMap(({ keyPapers }) => keyPapers),
-    ]),
+    shown.flatMap((number) => [...keys[number]!, ...partsOf.get(number)!.parts.flatMap(({ keyPapers }) => keyPapers)]),
   );
   const clusters = shown.map(
-    (number): Cluster => ({
+    (number, at): Cluster => ({
       number,
       size: best.sizes[number]!,
       recorded: everyRecorded[number]!.length,
-      terms: number === rest ? ['other papers'] : names[number]!,
+      terms: number === rest ? ['other papers'] : names[at]!.length > 0 ? names[at]! : [`cluster ${number + 1}`],
       parts: withPapers(partsOf.get(number)!, papers),
-      keyPapers: labels[number]!.papers.map((paper) => papers.paper(paper)),
+      keyPapers: keys[number]!.map((paper) => papers.paper(paper)),
       members: papers.ids(members[number]!),
       between: papers.ids(members[number]!.filter((paper) => unsure.has(paper))),
     }),
@@ -80,22 +83,6 @@ async function namedMembers(store: GraphStore, loaded: LoadedGraph): Promise<(pa
     const cited = new Set(mostCitedOf(loaded.graph, papers, mostMembers));
     return papers.filter((paper) => cited.has(paper) || kept.has(paper));
   };
-}
-
-/** By paper number; null for all other papers. */
-export async function titlesOf(
-  store: GraphStore,
-  { graph }: LoadedGraph,
-  papers: readonly number[],
-): Promise<(string | null)[]> {
-  const titles = new Array<string | null>(graph.paperCount).fill(null);
-  const atOnce = 2000;
-  for (let start = 0; start < papers.length; start += atOnce) {
-    const part = papers.slice(start, start + atOnce);
-    const stored = await store.papers(part.map((paper) => graph.ids.at(paper)));
-    for (const paper of part) titles[paper] = stored.get(graph.ids.at(paper))?.title ?? null;
-  }
-  return titles;
 }
 
 /** The papers of each subject, oldest first: those with a record of their own, or those known only from citations. */

@@ -1,15 +1,17 @@
 /** Divides some papers into subjects, and names each as people of the field do. */
 import type { Cluster } from '../../../answers/clusters.ts';
-import { clusterLabels } from '../../../lineage/clusters/cluster-labels.ts';
 import { compareRuns } from '../../../lineage/clusters/cluster-stability.ts';
+import { keyPapersOf } from '../../../lineage/clusters/key-papers.ts';
 import { divide, likenessesAmong } from '../../../lineage/clusters/subjects.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
+import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
 import type { NumberedPapers } from '../../papers/numbered-papers.ts';
-import { subjectNames } from './subject-names.ts';
+import { groupNames } from './group-names.ts';
 
 /** Fewer papers are of one piece; more would take long. */
 const divided = { fewest: 20, most: 2000 } as const;
+const keyPapers = 3;
 
 export interface SubjectPart {
   /** Topics that its papers carry, or else words by which its titles differ from the others. */
@@ -35,40 +37,31 @@ export interface PartsOptions {
   readonly runs?: number;
 }
 
-/**
- * Largest first. One part or none: the papers are of one piece.
- * @param titles by paper number; only those of `papers` count
- */
-export function subjectParts(
-  { graph }: LoadedGraph,
+/** Largest first. One part or none: the papers are of one piece. */
+export async function subjectParts(
+  store: GraphStore,
+  loaded: LoadedGraph,
   facts: PaperFacts,
   papers: readonly number[],
-  titles: readonly (string | null)[],
   { resolution = 1, seed = 1, runs = 1 }: PartsOptions = {},
-): SubjectParts {
+): Promise<SubjectParts> {
   if (papers.length < divided.fewest || papers.length > divided.most) {
     return { parts: [], quality: 0, seed, agreement: 1 };
   }
-  const pairs = likenessesAmong(graph, facts, papers);
+  const pairs = likenessesAmong(loaded.graph, facts, papers);
   const { best, meanAri, between } = compareRuns(
     Array.from({ length: runs }, (_, run) => divide(pairs, { resolution, seed: seed + run })),
   );
   const { clusterOf, clusterCount } = best;
-  // What is not divided is in no part.
-  const partOf = new Uint32Array(graph.paperCount).fill(clusterCount);
-  papers.forEach((paper, place) => {
-    partOf[paper] = clusterOf[place]!;
-  });
-  const labels = clusterLabels(graph, partOf, clusterCount, titles, { among: papers });
   const unsure = new Set(between.map((place) => papers[place]!));
-  const members = labels.map((_, part) => papers.filter((paper) => partOf[paper] === part));
+  const members = Array.from({ length: clusterCount }, (_, part) => papers.filter((_, at) => clusterOf[at] === part));
   // Three topics together are no name for a few papers.
-  const names = subjectNames(facts, members, labels, titles, 2);
+  const names = await groupNames(store, loaded, facts, members, 2);
   const parts = members.map(
     (own, part): SubjectPart => ({
-      terms: names[part]!,
+      terms: names[part]!.length > 0 ? names[part]! : [`cluster ${part + 1}`],
       papers: own,
-      keyPapers: labels[part]!.papers,
+      keyPapers: keyPapersOf(loaded.graph, own, keyPapers),
       between: own.filter((paper) => unsure.has(paper)),
     }),
   );

@@ -25,11 +25,10 @@ export async function subjectsOf(
   const members = [...(await subjectPapers(store, loaded, query.of, most.fromWords)).keys()];
   const papers = (members.length === 1 ? around(graph, facts, members[0]!) : members).slice(0, most.all);
   const fetched = await NumberedPapers.fetch(store, loaded, papers);
-  const titles = new Array<string | null>(graph.paperCount).fill(null);
-  for (const paper of papers) titles[paper] = fetched.paper(paper).title;
-  const found = subjectParts(loaded, facts, papers, titles, query);
+  const found = await subjectParts(store, loaded, facts, papers, query);
   const parts = found.parts.length > 1 ? found.parts : [undivided(loaded, query.of, papers)];
   const shown = parts.filter(({ papers: own }) => own.length >= query.smallest || parts.length === 1);
+  const below = await Promise.all(shown.map((part) => subjectParts(store, loaded, facts, part.papers)));
   return {
     query,
     quality: found.quality,
@@ -41,7 +40,7 @@ export async function subjectsOf(
         size: part.papers.length,
         recorded: part.papers.filter((paper) => !isStub(graph, paper)).length,
         terms: part.terms,
-        parts: withPapers(subjectParts(loaded, facts, part.papers, titles), fetched),
+        parts: withPapers(below[number]!, fetched),
         keyPapers: part.keyPapers.map((paper) => fetched.paper(paper)),
         members: fetched.ids(
           [...part.papers].sort((a, b) => Number(isStub(graph, a)) - Number(isStub(graph, b)) || a - b),

@@ -4,9 +4,8 @@ import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { likeness } from '../../../lineage/similarity/likeness.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
-import { titlesOf } from '../clusters/clusters.ts';
+import { headingOf } from '../clusters/group-names.ts';
 import { subjectParts } from '../clusters/subject-parts.ts';
-import { capitalized } from './stage-titles.ts';
 
 export interface CourseUnit {
   readonly title: string;
@@ -60,7 +59,7 @@ export async function unitsByCluster(
   own: readonly number[],
 ): Promise<CourseUnit[]> {
   const all = [...new Set([...papers, ...neighboursOf(loaded.graph, facts, own)])];
-  const { parts } = subjectParts(loaded, facts, all, await titlesOf(store, loaded, all));
+  const { parts } = await subjectParts(store, loaded, facts, all);
   if (parts.length < 2) return [{ title: 'Papers', papers: [...papers] }];
   const medianYear = (unit: CourseUnit): number => {
     const years = unit.papers.map((paper) => loaded.graph.years[paper]!).filter((year) => year !== unknownYear);
@@ -68,7 +67,7 @@ export async function unitsByCluster(
   };
   return parts
     .map((part) => ({
-      title: capitalized(part.terms.slice(0, 2).join(', ')),
+      title: headingOf(part.terms),
       papers: part.papers.filter((paper) => papers.includes(paper)),
     }))
     .sort((a, b) => medianYear(a) - medianYear(b));

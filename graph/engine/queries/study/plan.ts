@@ -94,11 +94,11 @@ export async function planFor(
   const origins = await PlanOrigins.load(store, { graph, facts, papers, tree });
   const reasons = await StudyReasons.load(store, papers, { goal, chosen });
   const needs = needsWithin(graph, facts, whole);
-  const titleOf = (paper: number): string => papers.paper(paper).title;
-  const titles = stageTitles(
-    { ...facts, titleOf },
+  const titles = await stageTitles(
+    store,
+    loaded,
+    facts,
     stages.map((stage) => stage.papers),
-    graph,
     questions,
   );
   if (goal !== null) titles.push(labelOf(papers.paper(goal)));

@@ -2,46 +2,34 @@
 
 import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
 import { unknownYear } from '../../../lineage/arrays/citation-graph.ts';
-import { titlePhrases } from '../../../lineage/clusters/title-phrases.ts';
 import { namesOfPaper } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
+import type { GraphStore } from '../../../store/graph-store.ts';
+import type { LoadedGraph } from '../../memory/loaded-graph.ts';
+import { groupNames, headingOf } from '../clusters/group-names.ts';
 
 /** What a stage on a topic answers, by topic: the second question is for a second stage on the same. */
 export type TopicQuestions = Readonly<Record<string, readonly string[]>>;
 
-interface StageFacts extends Pick<PaperFacts, 'topics' | 'notes'> {
-  readonly titleOf: (paper: number) => string;
-}
-
-/** Returns a different title for each stage: from the topics in notes if the papers have them, else from their titles. */
-export function stageTitles(
-  facts: StageFacts,
+/** Returns a different title for each stage: from the topics in notes if the papers have them, else as any group is named. */
+export async function stageTitles(
+  store: GraphStore,
+  loaded: LoadedGraph,
+  facts: PaperFacts,
   stages: readonly (readonly number[])[],
-  graph: CitationGraph,
   questions: TopicQuestions = {},
-): string[] {
+): Promise<string[]> {
+  const { graph } = loaded;
   const main = mostFrequent(stages.flat(), (paper) => namesOfPaper(facts.topics, paper).slice(0, 1));
   const titles =
     areCurated(facts, stages.flat()) || Object.hasOwn(questions, main ?? '')
       ? byTopics(facts, stages, graph, questions)
-      : byPhrases(facts, stages, graph);
+      : (await groupNames(store, loaded, facts, stages, 2)).map(
+          (terms, at) => headingOf(terms) || yearsOf(graph, stages[at]!),
+        );
   return titles.map((title, at) => {
     const earlier = titles.slice(0, at).filter((other) => other === title).length;
     return earlier === 0 ? title : `${title}, part ${earlier + 1}`;
-  });
-}
-
-/** Uses a phrase that only this stage's titles share, else its place in the plan. Among few titles, single words match by chance. */
-function byPhrases({ titleOf }: StageFacts, stages: readonly (readonly number[])[], graph: CitationGraph): string[] {
-  const phrases = titlePhrases(
-    stages.map((stage) => stage.map(titleOf)),
-    { limit: 3, minTitles: 2, minShare: 0.4 },
-  );
-  return stages.map((stage, at) => {
-    const phrase = phrases[at]!.find((term) => /[ \p{Lu}]/u.test(term));
-    if (phrase !== undefined) return capitalized(phrase);
-    const place = at === 0 ? 'Foundations' : at === stages.length - 1 ? 'Later work' : 'Next steps';
-    return `${stages.length === 1 ? 'Key papers' : place}, ${yearsOf(graph, stage).toLowerCase()}`;
   });
 }
 
@@ -65,9 +53,7 @@ function byTopics(
     const others = stage.filter((paper) => most !== undefined && !topicsOf(paper).includes(most));
     const isOnOne = others.length < stage.length / 2;
     const answered = most !== undefined && isOnOne ? questions[most] : undefined;
-    const topics = capitalized(
-      [most, mostFrequent(others, topicsOf)].filter((topic) => topic !== undefined).join(', '),
-    );
+    const topics = headingOf([most, mostFrequent(others, topicsOf)].filter((topic) => topic !== undefined));
     const titles = answered === undefined ? [topics] : [...answered, `Newer work on ${most}`];
     const title = [...titles, `${topics}, ${years}`].find((each) => !taken.has(each));
     if (topics === '' || title === undefined) return years;
@@ -92,9 +78,4 @@ function yearsOf({ years }: CitationGraph, stage: readonly number[]): string {
   if (known.length === 0) return 'Without a year';
   const [first, last] = [Math.min(...known), Math.max(...known)];
   return first === last ? String(first) : `${first} to ${last}`;
-}
-
-/** Leaves words such as "mRNA" alone. */
-export function capitalized(text: string): string {
-  return text.replace(/^\p{Ll}(?!\p{L}*\p{Lu})/u, (letter) => letter.toUpperCase());
 }

@@ -1,51 +1,58 @@
-/** Names clusters so that each name tells its cluster from the others. */
-import type { ClusterLabel } from '../../../lineage/clusters/cluster-labels.ts';
+/** Names groups of papers so that each name tells its group from the others: clusters, themes of a tree, stages of a plan. */
+import { paperFlags } from '../../../lineage/arrays/citation-graph.ts';
+import { groupPhrases } from '../../../lineage/clusters/group-phrases.ts';
 import { papersOfName, writtenName } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
-import { distinctWords } from '../../../lineage/facts/title-words.ts';
-import { nameInTitle } from '../../../model/paper-label.ts';
-import { shorten } from '../../../model/shorten.ts';
+import { distinctWords, papersWithWords } from '../../../lineage/facts/title-words.ts';
+import type { GraphStore } from '../../../store/graph-store.ts';
+import type { LoadedGraph } from '../../memory/loaded-graph.ts';
+import { groupTexts, withProperNames } from './group-texts.ts';
 
 type TopicFacts = Pick<PaperFacts, 'topics' | 'notes'>;
-type Titles = readonly (string | null)[];
 
-const maxTopics = 3;
+const maxTerms = 3;
 const minCovered = 0.6;
-/** A classifier's topic names a cluster only if this share of its papers is in that cluster. */
+/** A classifier's topic names a group only if this share of its papers is in that group. */
 const minOwned = 0.75;
 /** A topic of this share of the graph describes the whole field. */
 const fieldWide = 0.25;
-const maxTitleLength = 40;
 
 /**
- * Returns the terms of each cluster; no two clusters start with the same. Topics are used where they fit, else phrases of the
- * titles, else the title of the key paper.
- * @param maxJoined how many topics may make one name
+ * Returns the terms of each group; no two groups start with the same. Topics are used where they fit, else phrases of titles and
+ * keywords. A group has no terms if neither its papers nor those that cite them have a title.
+ * @param maxJoined how many terms may make one name
  */
-export function subjectNames(
-  facts: TopicFacts,
-  clusters: readonly (readonly number[])[],
-  labels: readonly ClusterLabel[],
-  titles: Titles,
-  maxJoined = maxTopics,
-): string[][] {
-  const all = clusters.flat();
+export async function groupNames(
+  store: GraphStore,
+  { graph }: LoadedGraph,
+  facts: PaperFacts,
+  groups: readonly (readonly number[])[],
+  maxJoined = maxTerms,
+): Promise<string[][]> {
+  const texts = await groupTexts(store, graph, groups);
+  const usage = (phrase: string): number => papersWithWords(facts.contents, phrase).length;
+  const phrases = groupPhrases(texts, { limit: maxJoined, usage });
+  // Works known only from citations have no topics, and do not count against one.
+  const recorded = groups.map((group) => group.filter((paper) => !(graph.flags[paper]! & paperFlags.stub)));
+  const all = recorded.flat();
   const everywhere = topicCounts(facts, all);
   const taken = new Set<string>();
   const isFree = (term: string): boolean => !taken.has(term.toLowerCase());
-  return clusters.map((members, at) => {
-    const { terms, papers } = labels[at]!;
+  return recorded.map((members, at) => {
+    const terms = phrases[at]!.map((phrase) => withProperNames(phrase, texts[at]!));
     const topics = areCurated(facts, members)
       ? coveringTopics(facts, members, (topic) => everywhere.get(topic)! / all.length)
       : ownTopic(facts, members, everywhere, terms);
-    const keyTitles = papers
-      .map((paper) => nameInTitle(titles[paper] ?? '') ?? shorten(titles[paper] ?? '', maxTitleLength))
-      .filter((title) => title !== '');
-    const choices = [topics.length <= maxJoined ? topics : [], terms, keyTitles.filter(isFree).slice(0, 1)];
-    const name = choices.map((each) => each.filter(isFree)).find(({ length }) => length > 0) ?? [`cluster ${at + 1}`];
-    taken.add(name[0]!.toLowerCase());
+    const choices = [topics.length <= maxJoined ? topics : [], terms];
+    const name = choices.map((each) => each.filter(isFree)).find(({ length }) => length > 0) ?? [];
+    if (name[0] !== undefined) taken.add(name[0].toLowerCase());
     return name;
   });
+}
+
+/** Writes terms as a heading. Leaves the first letter of words such as "mRNA" alone. */
+export function headingOf(terms: readonly string[]): string {
+  return terms.join(', ').replace(/^\p{Ll}(?!\p{L}*\p{Lu})/u, (letter) => letter.toUpperCase());
 }
 
 /** Picks topics until most papers have one of them, each time the one that covers most new papers and is rarer elsewhere. */
@@ -59,7 +66,7 @@ function coveringTopics(
   const lift = (topic: number): number => here.get(topic)! / members.length / shareInField(topic);
   const names: string[] = [];
   let left = carrying;
-  while (names.length < maxTopics && left.length > (1 - minCovered) * carrying.length) {
+  while (names.length < maxTerms && left.length > (1 - minCovered) * carrying.length) {
     const [best] = [...topicCounts(facts, left)]
       .map(([topic, count]) => ({ topic, score: count * Math.log(lift(topic)) }))
       .sort((a, b) => b.score - a.score || a.topic - b.topic);
@@ -71,7 +78,7 @@ function coveringTopics(
 }
 
 /**
- * Returns the one topic that most of the cluster has and few others do, if the phrases of the titles confirm it. Classifiers
+ * Returns the one topic that most of the group has and few others do, if the phrases of the titles confirm it. Classifiers
  * confuse homonyms, which they mark with brackets: "Black hole (networking)" on papers of astronomy.
  */
 function ownTopic(

@@ -1,0 +1,28 @@
+/** What stands beside a paper in a picture, and in the list next to it: a label, and the title where there is room. */
+import { labelOf } from '../model/paper-label.ts';
+
+type Labeled = Parameters<typeof labelOf>[0];
+
+/** The paper's label without the letter that tells it from namesakes: "Figalli 2011" for "Figalli 2011e". Titles do that here. */
+export function pictureLabel(paper: Labeled): string {
+  return paper.label === undefined
+    ? labelOf(paper)
+    : paper.label.replace(/(?<= \d{3,4})[a-z]{1,4}$| n\.d\.(?:-[a-z]+)?$/, '');
+}
+
+/** What the title says beyond the label; for a work without a title, the journal. Empty if the label says it all. */
+export function pictureTitle(paper: Labeled): string {
+  const title = paper.title.replace(/\s+/g, ' ').trim();
+  const label = pictureLabel(paper);
+  for (const said of [label, label.replace(/ \d{4}$/, '')]) {
+    const rest = title.slice(said.length);
+    if (title.toLowerCase().startsWith(said.toLowerCase()) && /^(?:[:,] |$)/.test(rest)) return rest.slice(2);
+  }
+  return title;
+}
+
+/** Whether a tree opens with its themes. Where most papers have short names, the dense tree says as much in less room. */
+export function opensWithThemes(papers: readonly Labeled[], themes: readonly unknown[]): boolean {
+  const named = papers.filter(({ shortName }) => shortName !== undefined);
+  return themes.length > 0 && 2 * named.length <= papers.length;
+}

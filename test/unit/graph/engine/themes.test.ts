@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import { answerNotes, namedTexts } from '../../../../cli/text/answer-text.ts';
+import { openEngine } from '../../../../graph/index.ts';
+import { pictureLabel, pictureTitle } from '../../../../graph/layout/picture-labels.ts';
+import { citation, storedPaper } from '../../../support/store-fixtures.ts';
+import { directions, themedField } from '../../../support/themed-field.ts';
+import { storeWith } from './small-graph.ts';
+
+const treeOf = async (field = themedField(), more = {}) =>
+  openEngine({ store: await storeWith(field) }).stemma({ ids: ['x:root'], direction: 'descendants', ...more });
+
+describe('the themes of a tree', () => {
+  it('are its directions, each with a phrase, its years and its founding paper', async () => {
+    const { themes } = await treeOf();
+    for (const [key, phrase] of Object.entries(directions)) {
+      const theme = themes.find(({ first }) => first === `x:${key}0`);
+      expect(theme).toMatchObject({ size: 8, years: { from: 1995, to: 2002 } });
+      expect(theme.name).toBe(phrase[0].toUpperCase() + phrase.slice(1));
+      expect([...theme.papers].sort()).toEqual(Array.from({ length: 8 }, (_, at) => `x:${key}${at}`));
+    }
+  });
+
+  it('rank last what descends only through a paper that merely uses the root', async () => {
+    expect((await treeOf()).themes.at(-1).name).toBe('Camera traps');
+    const { papers } = await treeOf(themedField(), { limit: 25 });
+    expect(papers.filter(({ paper }) => paper.id.startsWith('x:cat'))).toEqual([]);
+  });
+
+  it('are absent from a small tree', async () => {
+    expect((await treeOf(themedField(), { to: 1997 })).themes).toEqual([]);
+  });
+
+  it('are named by the citing papers where cited works have no titles', async () => {
+    const phrases = Object.values(directions);
+    const works = phrases.flatMap((_, group) =>
+      Array.from({ length: 6 }, (_, at) =>
+        storedPaper(`x:w${group}${at}`, {
+          title: `Lee${group}${at} A, 1980, ANN STAT`,
+          status: 'stub',
+          year: 1980,
+        }),
+      ),
+    );
+    const citers = phrases.flatMap((phrase, group) =>
+      [0, 1, 2].map((at) => storedPaper(`x:c${group}${at}`, { title: `Notes on ${phrase}` })),
+    );
+    const citations = works.flatMap(({ id }) =>
+      ['x:root', ...[0, 1, 2].map((at) => `x:c${id[3]}${at}`)].map((citing) => citation(citing, id)),
+    );
+    const papers = [storedPaper('x:root'), ...works, ...citers];
+    const { themes } = await treeOf({ papers, citations }, { direction: 'ancestors' });
+    expect(themes.map(({ name }) => name).sort()).toEqual([
+      'Gradient flows',
+      'Monge-Ampère equations',
+      'Traffic congestion',
+    ]);
+  });
+
+  it('open the text of a tree without short names, and give way to the dense tree on request', async () => {
+    const answer = await treeOf();
+    const text = namedTexts.tree(answer, {});
+    expect(text).toContain('Gradient flows: 8 papers, 1995–2002. Start with Adler 1995.\n└─ Adler 1995  Stability for');
+    expect(text).toContain('   3 more');
+    expect(answerNotes(answer, {})).toContain('--dense');
+    expect(namedTexts.tree(answer, { all: true })).not.toContain(' more');
+    expect(namedTexts.tree(answer, { layout: 'dense' })).not.toContain('Start with');
+  });
+});
+
+it.each([
+  [
+    { label: 'Figalli 2011e', title: 'Optimal maps on manifolds of any kind' },
+    'Figalli 2011',
+    'Optimal maps on manifolds of any kind',
+  ],
+  [{ label: 'Spanner 2017', title: 'Spanner: Becoming a SQL system' }, 'Spanner 2017', 'Becoming a SQL system'],
+  [{ label: 'Efford 2004b', title: 'Efford 2004, Oikos 106' }, 'Efford 2004', 'Oikos 106'],
+  [{ shortName: 'Paxos', title: 'Paxos Made Live' }, 'Paxos', 'Paxos Made Live'],
+  [{ title: 'Gradient Flows' }, 'Gradient Flows', ''],
+])('labels %o in a picture as "%s", beside "%s"', (fields, label, title) => {
+  const paper = { id: 'x', year: 2000, authors: [], ...fields };
+  expect([pictureLabel(paper), pictureTitle(paper)]).toEqual([label, title]);
+});
