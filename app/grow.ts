@@ -1,4 +1,4 @@
-/** Grows a stored graph from the networked sources: `expand` and `update`, with the sources opened and closed. */
+/** Grows a stored graph from the networked sources: `expand`, `update` and topics, with the sources opened and closed. */
 import { type ExpandOptions, expandDirections, expandOptions, maxExpandCitations } from '../graph/answers/growth.ts';
 import { StemmaError } from '../graph/index.ts';
 import {
@@ -14,6 +14,7 @@ import {
   withRequests,
 } from '../ingest/index.ts';
 import type { Config } from './config.ts';
+import { executePlan, listsPlan } from './ingest-plan.ts';
 import { describeOnline, type OnlineOptions, openOnline } from './online.ts';
 
 export type GrowOptions = IngestOptions & Pick<OnlineOptions, 'sources' | 'refresh'>;
@@ -46,6 +47,31 @@ export async function expandPapers(
  */
 export function updatePapers(config: Config, stores: Stores, options: GrowOptions = {}): Promise<Noted<UpdateReport>> {
   return withSources(config, { ...options, refresh: true }, (request, hooks) => update(stores, request, hooks));
+}
+
+/**
+ * Fetches a topic as `stemma ingest "topic: WORDS"` does.
+ * @throws StemmaError `source-unavailable`, `not-found`, `ambiguous`
+ */
+export async function ingestTopic(
+  config: Config,
+  stores: Stores,
+  words: string,
+  hooks: Required<IngestOptions>,
+): Promise<Noted<IngestReport>> {
+  const online = openOnline(config, {});
+  try {
+    const plan = await listsPlan([`topic: ${words}`], {
+      bibliographies: [],
+      names: true,
+      bundledLookup: false,
+      online,
+    });
+    const report = (await executePlan(stores, plan, { ...hooks, always: true, home: config.home }))!;
+    return { ...report, notes: describeOnline(report.online, online) };
+  } finally {
+    await online.open.close();
+  }
 }
 
 async function withSources<Report extends IngestReport>(

@@ -8,6 +8,7 @@ import { bundledBibliographies, bundledList } from '../data/index.ts';
 import { fold, identifierKeys, StemmaError } from '../graph/index.ts';
 import { parsePaperIdentifier } from '../graph/model/identifiers.ts';
 import { checkListSize } from '../graph/model/input-limits.ts';
+import { topicIn } from '../graph/model/topic.ts';
 import {
   citedByManuscript,
   collectionInput,
@@ -31,6 +32,7 @@ import {
   runInputs,
   type Stores,
   textList,
+  topicList,
   withPace,
   withRequests,
 } from '../ingest/index.ts';
@@ -163,10 +165,11 @@ async function readGivenLists(names: readonly string[], options: GivenOptions): 
   const given = new Map<string, ListText>();
   const keys: string[] = [];
   for (const name of names) {
-    const key = namedIdentifier(name) ?? namedTitle(name);
+    const topic = existsSync(name) ? null : topicIn(name);
+    const key = topic === null ? (namedIdentifier(name) ?? namedTitle(name)) : null;
     if (key !== null) keys.push(key);
     else {
-      const named = await readGivenList(name, options);
+      const named: ListText = topic === null ? await readGivenList(name, options) : topicList(topic);
       const list = options.asManuscript === true ? await citedByManuscript(named) : named;
       const earlier = list.adds === true ? given.get(list.origin)?.files : undefined;
       given.set(list.origin, earlier === undefined ? list : { ...list, files: earlier.concat(list.files ?? []) });

@@ -83,6 +83,9 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     const deleted = parts.drops[name]?.deleted ?? 0;
     if (deleted > 0)
       lines.push(`${title} no longer has ${count(deleted, 'work')} that references or lines name by its id.`);
+    const passedOver = parts.drops[name]?.['passed-over'] ?? 0;
+    if (passedOver > 0)
+      lines.push(`${title} did not return ${count(passedOver, 'rarely cited work')}; most such ids were deleted.`);
     const help = keyHelp === null || !open.withoutKey.has(name) ? undefined : keylessLimit(name, parts);
     if (help !== undefined)
       lines.push(`Without a key, ${title} ${help}. With one in STEMMA_${name.toUpperCase()}_KEY: ${keyHelp}.`);

@@ -80,6 +80,7 @@ export {
 } from './pipeline/review/review-entries.ts';
 export { type ChangedEntry, settle } from './pipeline/review/settle.ts';
 export { storedListText } from './pipeline/review/stored-items.ts';
+export { topicList } from './pipeline/topic/topic-list.ts';
 export {
   type IngestEvent,
   type IngestStage,

@@ -3,6 +3,7 @@
  * server streams them to the page.
  */
 import type { EntryKind } from '../graph/model/reading-list.ts';
+import type { TopicMeaning } from '../graph/model/topic.ts';
 import type { MetadataSource, SourceRequests } from './sources/metadata-source.ts';
 
 export type IngestStage =
@@ -35,6 +36,8 @@ export type IngestEvent =
     }
   /** Lines of the lists, when they were read and again when their paper is known; only for those who watch them. */
   | { readonly type: 'lines'; readonly lines: readonly LineProgress[] }
+  /** A topic has several meanings; the ingest then fails as `ambiguous`. */
+  | { readonly type: 'meanings'; readonly meanings: readonly TopicMeaning[] }
   | { readonly type: 'note'; readonly level: 'info' | 'warning'; readonly message: string };
 
 export interface LineProgress {

@@ -2,11 +2,12 @@
 import type { McpServer, ServerContext } from '@modelcontextprotocol/server';
 import { z } from 'zod';
 import type { Config } from '../../app/config.ts';
-import { expandPapers, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import { expandPapers, ingestTopic, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
 import { expandOptions } from '../../graph/answers/growth.ts';
 import { type Engine, namedPaper } from '../../graph/index.ts';
 import type { IngestOptions, IngestReport, Stores } from '../../ingest/index.ts';
 import { describeExpansion, describeUpdate } from '../text/growth-text.ts';
+import { describeReport } from '../text/report.ts';
 import { outcome, replied, type Told } from './outcome.ts';
 
 const shared = {
@@ -29,6 +30,21 @@ export function addGrowthTools(server: McpServer, engine: Engine, config: Config
       const { id } = await namedPaper(engine, paper);
       const report = await expandPapers(config, stores, [id], { ...options, ...hooksOf(context) });
       return told(report, describeExpansion(report));
+    }),
+  );
+  const topic = {
+    ...shared,
+    title: 'Fetch a topic',
+    description:
+      'Searches the literature for a topic that this graph lacks, and adds its papers, their foundations and recent work. Takes up to half a minute; then ask again. If the words have several meanings, it names narrower topics instead.',
+    inputSchema: z.strictObject({
+      topic: z.string().trim().min(1).max(150).describe('A few words in English, such as "optimal transport"'),
+    }),
+  };
+  server.registerTool('fetch_topic', topic, ({ topic: words }, context) =>
+    replied(async () => {
+      const report = await ingestTopic(config, stores, words, hooksOf(context));
+      return told(report, describeReport(report).trimEnd());
     }),
   );
   const update = {

@@ -49,7 +49,7 @@ function addStart(program: Command): void {
     .command('start')
     .argument(
       '[list]',
-      'a reading list, a folder of PDFs or one paper to ingest; without one, an empty home gets the demo',
+      'a reading list, a folder of PDFs, one paper or "topic: WORDS" to ingest; without one, an empty home gets the demo',
     )
     .description('ingest what is missing, then serve')
     .option(...lookupOption)
@@ -68,7 +68,7 @@ function addIngest(program: Command): void {
     .command('ingest')
     .argument(
       '[lists...]',
-      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed and EndNote: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title',
+      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed and EndNote: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title; or "topic: WORDS"',
     )
     .description('read lists, find their papers, fetch their references and citing works')
     .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')
@@ -94,7 +94,7 @@ function addIngest(program: Command): void {
     .option(...storeOption)
     .addHelpText(
       'after',
-      '\nExamples:\n  stemma ingest README.md library.bib\n  stemma ingest https://github.com/theanalyst/awesome-distributed-systems\n  stemma ingest 10.1145/279227.279229 arXiv:1706.03762\n  cat list.md | stemma ingest - --json\n',
+      '\nExamples:\n  stemma ingest README.md library.bib\n  stemma ingest https://github.com/theanalyst/awesome-distributed-systems\n  stemma ingest 10.1145/279227.279229 arXiv:1706.03762\n  stemma ingest "topic: optimal transport"\n  cat list.md | stemma ingest - --json\n',
     )
     .action(async (lists, options) => (await import('../commands/ingest.ts')).ingestCommand(lists, options));
 }

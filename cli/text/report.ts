@@ -2,6 +2,7 @@
 
 import { printable } from '../../app/printable.ts';
 import { shorten } from '../../graph/index.ts';
+import { quoted } from '../../graph/model/topic.ts';
 import type { IngestReport } from '../../ingest/index.ts';
 import { describePdfs } from './pdf-text.ts';
 
@@ -13,10 +14,16 @@ export function describeReport(report: IngestReport): string {
   for (const list of report.lists) {
     for (const warning of list.warnings) lines.push(`${list.title}: ${warning}`);
   }
-  lines.push(describeGraph(report));
+  lines.push(...(report.topics ?? []).map(describeTopic), describeGraph(report));
   lines.push(...describeLeft(report.left), ...describePdfs(report));
   for (const list of report.lists) lines.push(...describeList(list));
+  for (const { topic } of report.topics ?? []) lines.push(`What to read first: stemma plan ${quoted(topic)}`);
   return printable(`${lines.join('\n')}\n`);
+}
+
+function describeTopic({ topic, hits, reviews, cited, recent }: NonNullable<IngestReport['topics']>[number]): string {
+  const found = `${counted(hits, 'search hit')} (${counted(reviews, 'review')})`;
+  return `${topic}: ${found}, ${counted(cited, 'work')} that they cite, ${counted(recent, 'recent work')}. The key papers are its list.`;
 }
 
 function describeGraph({ papers, full, citations, changed, graphBehind }: IngestReport): string {

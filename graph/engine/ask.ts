@@ -5,6 +5,7 @@ import type { ReadOptions } from '../questions/read-question.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { type Answers, answerQuestion } from './answer-question.ts';
 import type { Engine } from './engine.ts';
+import { fetchAdvice, topicAskedFor } from './missing-topic.ts';
 
 /** A question, and what it is in words. */
 export interface SaidQuestion {
@@ -28,8 +29,8 @@ export interface Answered<A extends Question['ask'] = Question['ask']> extends U
 type NoQuestion =
   /** A name has several meanings; the likeliest first. */
   | { readonly choices: readonly SaidQuestion[] }
-  /** Why it is not understood, and the nearest questions that are. */
-  | { readonly notUnderstood: string; readonly nearest: readonly SaidQuestion[] };
+  /** Why it is not understood, and the nearest questions that are. `topic`: the words to fetch in order to answer it. */
+  | { readonly notUnderstood: string; readonly nearest: readonly SaidQuestion[]; readonly topic?: string };
 
 export type Asked = Answered | NoQuestion;
 
@@ -51,7 +52,8 @@ export async function understandText(
   const understood = await engine.understand(text, options, signal);
   if (understood.is === 'several') return { choices: understood.choices.map(said) };
   if (understood.is === 'not-understood') {
-    return { notUnderstood: understood.why, nearest: understood.nearest.map(said) };
+    const topic = topicAskedFor(text, options);
+    return { notUnderstood: understood.why, nearest: understood.nearest.map(said), ...(topic && { topic }) };
   }
   const also = understood.also.map(said);
   const next = understood.next?.map(said);
@@ -70,7 +72,12 @@ export async function askTyped<A extends Question['ask']>(
 export function answerOf(asked: Asked): Answered {
   if ('choices' in asked) throw new StemmaError('ambiguous', `This may mean several things:${listed(asked.choices)}`);
   if ('notUnderstood' in asked) {
-    throw new StemmaError('bad-input', `${asked.notUnderstood} You can ask:${listed(asked.nearest)}`);
+    const hint = fetchAdvice(asked.topic);
+    throw new StemmaError(
+      'bad-input',
+      `${asked.notUnderstood} You can ask:${listed(asked.nearest)}`,
+      hint === '' ? {} : { hint },
+    );
   }
   return asked;
 }

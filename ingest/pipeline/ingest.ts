@@ -21,14 +21,16 @@ import {
   storedDecisions,
 } from './list-decisions.ts';
 import { type ReadList, readGivenLists } from './list-input.ts';
-import { type Found, type LookUpRequest, lookUp } from './look-up.ts';
+import { type Found as LookedUp, type LookUpRequest, lookUp } from './look-up.ts';
 import type { LeftOut } from './online/expansion-limit.ts';
+import { withEdges } from './online/find-online.ts';
 import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
 import { type FetchedPdfs, fetchPdfs, type PdfFetching } from './pdfs/fetch-pdfs.ts';
 import { withAllPdfsRead } from './pdfs/list-pdfs.ts';
 import { evidenceOfPdfs } from './pdfs/pdf-evidence.ts';
 import { countOffered, wantedByList } from './pdfs/wanted-pdfs.ts';
+import { fetchTopics, type GivenTopic, noteTopics, reportOfTopic, type TopicReport } from './topic/given-topics.ts';
 import { updateLibrary } from './update-library.ts';
 
 export interface IngestRequest extends LookUpRequest, DecidedLists {
@@ -51,6 +53,8 @@ export interface IngestReport extends Followed {
     readonly needsYou: readonly StoredEntry[];
     readonly warnings: readonly string[];
   })[];
+  /** Present when topics were fetched. */
+  readonly topics?: readonly TopicReport[];
   /** What networked sources could not say. */
   readonly online: PartsMissing;
   /** Works that the limits of the expansion left. */
@@ -63,6 +67,8 @@ export interface IngestReport extends Followed {
   readonly pdfsOffered?: number;
 }
 
+type Found = LookedUp & { readonly topics?: readonly GivenTopic[] };
+
 export interface IngestOptions {
   readonly onEvent?: OnIngestEvent;
   readonly signal?: AbortSignal;
@@ -74,7 +80,12 @@ export interface IngestOptions {
  * @throws StemmaError what sources, lists and decisions say of bad input; `store-busy` when another writer does not end
  */
 export async function ingest(stores: Stores, given: IngestRequest, options: IngestOptions = {}): Promise<IngestReport> {
-  const request = await withAllPdfsRead(given, { ...options, deadlineMs: given.pdfDeadlineMs });
+  const topics = await fetchTopics(given, options);
+  const topicAt = new Map(topics.map(({ list }) => [list.origin, list]));
+  const request = await withAllPdfsRead(
+    { ...given, lists: given.lists.map((list) => topicAt.get(list.origin) ?? list) },
+    { ...options, deadlineMs: given.pdfDeadlineMs },
+  );
   const { library } = stores;
   const { onEvent = () => {}, signal } = options;
   const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
@@ -82,12 +93,26 @@ export async function ingest(stores: Stores, given: IngestRequest, options: Inge
   const decisions = parseListDecisions(await readListDecisions(library, lists, request));
   const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
   const formerItems = new Set(lists.given.flatMap((list) => formerItemsOf(list, request.lists)));
-  const found = await lookUp(lists.given, { ...request, onFound, formerItems }, decisions, onEvent, signal);
+  const open = lists.given.filter(({ list }) => !topicAt.has(list.origin));
+  const found = withTopics(
+    await lookUp(open, { ...request, onFound, formerItems }, decisions, onEvent, signal),
+    topics,
+  );
   const stored = await storeFound(stores, request, found, options);
-  const report = { ...stored, ...(await followPdfLinks(stores, request, lists.given, found, options)) };
+  const report = {
+    ...stored,
+    ...(topics.length > 0 && { topics: topics.map(reportOfTopic) }),
+    ...(await followPdfLinks(stores, request, lists.given, found, options)),
+  };
   const notFetched = report.fetchedPdfs?.failed.filter(({ isTemporary }) => isTemporary).length ?? 0;
   const pdfsToRetry = request.lists.reduce((sum, { pdfs }) => sum + (pdfs?.toRetry ?? 0), notFetched);
   return pdfsToRetry === 0 ? report : { ...report, pdfsToRetry };
+}
+
+function withTopics(found: Found, topics: readonly GivenTopic[]): Found {
+  if (topics.length === 0) return found;
+  const stages = [...topics.flatMap((topic) => topic.stages), ...(found.online.stages ?? [])];
+  return { ...found, topics, online: withEdges({ ...found.online, stages }, ...topics.map(({ edge }) => edge)) };
 }
 
 /** Runs after the lists are stored, so that an interrupted download loses nothing. */
@@ -160,6 +185,7 @@ async function mergeFound(
     signal,
   });
   keepDecisions(library, decisions);
+  noteTopics(library, found.topics ?? []);
   signal?.throwIfAborted();
   onEvent({ type: 'stage', stage: 'merge', done: 1, total: 1 });
   const isKnown = (id: string) => library.papers.find([id]).size > 0 || library.evidence.records([id]).size > 0;

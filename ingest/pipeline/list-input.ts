@@ -6,6 +6,7 @@ import { basename, resolve } from 'node:path';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { checkLength, checkListSize } from '../../graph/model/input-limits.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
+import { topicIn } from '../../graph/model/topic.ts';
 import { assignListIds } from '../library/list-ids.ts';
 import type { PostedList } from '../library/posted-lists.ts';
 import { postedAsFile } from '../library/upgrade/posted-files.ts';
@@ -25,6 +26,7 @@ import { readListText } from '../read/read-list-text.ts';
 import { type FetchOptions, fetchList } from './fetch/fetch-list.ts';
 import type { PdfFile, ReadPdf } from './pdfs/pdf-files.ts';
 import { attachedPdfs, folderPdfs, hasPdfEnding, localPdf } from './pdfs/pdf-files.ts';
+import { type Topic, topicList } from './topic/topic-list.ts';
 
 export interface ListText {
   /** Where it came from: an absolute path, an address, `-`, or a name of ours. */
@@ -40,6 +42,8 @@ export interface ListText {
   readonly encoding?: string;
   /** Its lines come to those that the store has of this list, instead of replacing them. */
   readonly adds?: boolean;
+  /** The topic that it stands for. It has no text until that is fetched. */
+  readonly topic?: Topic;
   /** The PDFs that it consists of, or that its entries have attached. A list of PDFs has no text until `withPdfsRead`. */
   readonly files?: readonly PdfFile[];
   /** What `withPdfsRead` made of `files`. */
@@ -144,6 +148,8 @@ function withoutFragment(address: string): string {
 export async function postedList({ name, text, bytes, url, format, adds, pdfs }: PostedList): Promise<ListText> {
   if (pdfs !== undefined) return pdfList(pdfs.map((pdf) => ({ ...pdf, bytes: Buffer.from(pdf.bytes, 'base64') })));
   if (format === 'pdfs' && bytes === undefined) throw new StemmaError('bad-input', `${name} is not a PDF.`);
+  const topic = topicIn(text ?? '');
+  if (topic !== null) return topicList(topic);
   return {
     origin: `posted:${name}`,
     name,

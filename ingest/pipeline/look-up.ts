@@ -60,7 +60,7 @@ export async function lookUp(
     for (const source of local) found.references.push(...(await source.references(record.key)));
   }
   const sources = request.sources.filter(isOnline);
-  if (sources.length === 0) return { ...found, online: nothingOnline };
+  if (sources.length === 0 || lists.length === 0) return { ...found, online: nothingOnline };
   const items = lists.flatMap((list) => list.items);
   const decided = lists.flatMap(({ list }) =>
     [...(decisions.get(list.id)?.entries.values() ?? [])].flatMap(({ papers = [] }) => papers),

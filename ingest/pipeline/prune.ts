@@ -1,7 +1,7 @@
 /**
  * Takes out what no reading list and no collection leads to. Kept are the papers that lists mean, papers of collections,
  * everything older that these stand on, step by step along references, and what cites a paper of a list or collection.
- * A kept paper that the user expanded counts like a listed one.
+ * A kept paper that the user expanded counts like a listed one. What a topic brought stays as long as its list.
  * What remains is the library that the remaining evidence gives, as if the rest had never come.
  */
 import type { StoredPaper } from '../../graph/model/paper.ts';
@@ -12,6 +12,7 @@ import type { WorkCitation } from '../library/work-graph.ts';
 import { followIfThere } from './follow-library.ts';
 import { collectionSources, expandedPapers } from './journal.ts';
 import { parseListDecisions, storedDecisions } from './list-decisions.ts';
+import { papersOfTopics } from './topic/given-topics.ts';
 import { type LibraryUpdate, updateLibrary } from './update-library.ts';
 
 export interface PruneReport {
@@ -96,26 +97,33 @@ function reachedWorks(library: Library, citations: readonly WorkCitation[]): Set
   const roots = new Set(library.graph.listed());
   for (const work of library.graph.ofSources([...collectionSources(library)])) roots.add(work);
   for (const work of library.graph.imported()) roots.add(work);
-  const ids = [...library.papers.find(expandedPapers(library)).values()].map(({ id }) => id);
-  const expanded = [...library.works.find(ids).values()].map(({ n }) => n);
+  const worksOf = (aliases: readonly string[]): number[] => {
+    const ids = [...library.papers.find(aliases).values()].map(({ id }) => id);
+    return [...library.works.find(ids).values()].map(({ n }) => n);
+  };
+  const [expanded, ofTopics] = [worksOf(expandedPapers(library)), worksOf(papersOfTopics(library))];
   for (;;) {
-    const reached = reachedFrom(roots, citations);
+    const reached = reachedFrom(roots, citations, ofTopics);
     const more = expanded.filter((work) => reached.has(work) && !roots.has(work));
     if (more.length === 0) return reached;
     for (const work of more) roots.add(work);
   }
 }
 
-/** The works, those that cite them (newer), and all their ancestors (older). */
-function reachedFrom(works: ReadonlySet<number>, citations: readonly WorkCitation[]): Set<number> {
-  const roots = new Set(works);
+/** The works, those that cite them (newer), and all their ancestors (older). `further` count without their citers. */
+function reachedFrom(
+  works: ReadonlySet<number>,
+  citations: readonly WorkCitation[],
+  further: readonly number[],
+): Set<number> {
+  const roots = new Set([...works, ...further]);
   const cites = new Map<number, number[]>();
   const reached = new Set(roots);
   for (const [citing, cited] of citations) {
     const known = cites.get(citing);
     if (known === undefined) cites.set(citing, [cited]);
     else known.push(cited);
-    if (roots.has(cited)) reached.add(citing);
+    if (works.has(cited)) reached.add(citing);
   }
   // Only what roots stand on is followed, not what else a citing paper cites.
   const open = [...roots];

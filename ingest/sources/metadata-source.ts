@@ -5,6 +5,7 @@ import type { Scheme } from '../../graph/model/identifiers.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
 import type { LookUpKey } from './look-up-key.ts';
 import type { SourcePlanner } from './source-planner.ts';
+import type { TopicQuery } from './topic-query.ts';
 
 export interface SourceCapabilities {
   /** Identifier schemes that `lookUp` understands, the surest first. */
@@ -28,6 +29,8 @@ export interface SourceCapabilities {
   readonly asked?: 'always' | 'without-record' | 'without-references';
   /** Its place among the sources that titles are put to, one after the other until one is sure; never unless given. */
   readonly searchOrder?: number;
+  /** Its place among the sources that a topic is put to, until one answers. */
+  readonly topicOrder?: number;
   /** A title search finds only works that have all its words: a title with a wrong subtitle is asked for without. */
   readonly searchesForAllWords?: boolean;
 }
@@ -74,12 +77,21 @@ export interface SourceRequests {
 export interface MetadataSource {
   readonly name: string;
   readonly capabilities: SourceCapabilities;
-  /** Records by key; several when a name means several works; keys that it does not know are absent. */
-  lookUp(keys: readonly LookUpKey[], signal?: AbortSignal): Promise<ReadonlyMap<LookUpKey, readonly SourceRecord[]>>;
+  /**
+   * Records by key; several when a name means several works; keys that it does not know are absent.
+   * @param minor keys that are not worth a request of their own when a batch misses them
+   */
+  lookUp(
+    keys: readonly LookUpKey[],
+    signal?: AbortSignal,
+    minor?: ReadonlySet<LookUpKey>,
+  ): Promise<ReadonlyMap<LookUpKey, readonly SourceRecord[]>>;
   /** Candidates for a title, most promising first. Only candidates: whether one is meant is decided by the caller. */
   searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]>;
   /** The same for a whole printed citation, of which the title need not be known; absent when the source cannot. */
   searchCitation?(citation: string, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]>;
+  /** Works whose title or abstract speaks of a topic, the most relevant first; null when the source did not answer. */
+  searchTopic?(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null>;
   /** The record with this key; undefined when there is none. */
   record(key: string, signal?: AbortSignal): Promise<SourceRecord | undefined>;
   /** The record's reference list in its order; empty when the source knows none. */

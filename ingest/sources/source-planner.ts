@@ -2,6 +2,7 @@
 import type { ApiRequest } from './http/api-request.ts';
 import type { HostPolicy } from './http/host-policy.ts';
 import type { LookUpKey } from './look-up-key.ts';
+import type { TopicQuery } from './topic-query.ts';
 
 export interface PlannedAsking {
   readonly requests: number;
@@ -17,6 +18,8 @@ export interface SourcePlanner {
   lookUp(keys: readonly LookUpKey[]): PlannedAsking;
   /** So many titles. */
   search(titles: number): PlannedAsking;
+  /** One search by topic, with all of its pages. */
+  topic(query: TopicQuery): PlannedAsking;
   /** Lists that did not come with their records. */
   references(recordKeys: readonly string[]): PlannedAsking;
   /** Works that cite these. */

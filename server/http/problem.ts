@@ -59,6 +59,8 @@ export interface Problem {
   readonly errors?: readonly { readonly where: string; readonly message: string }[];
   /** With `not-understood`: the nearest questions that can be answered. */
   readonly choices?: readonly SaidQuestion[];
+  /** With `not-understood`: what was asked about, to fetch as a topic. */
+  readonly topic?: string;
 }
 
 /** An error that already knows how it looks over HTTP. */
@@ -67,18 +69,20 @@ export class HttpProblem extends Error {
   readonly hint: string | undefined;
   readonly errors: Problem['errors'];
   readonly choices: Problem['choices'];
+  readonly topic: Problem['topic'];
   readonly headers: Readonly<Record<string, string>>;
 
   constructor(
     code: ProblemCode,
     detail: string,
-    more: Pick<Problem, 'hint' | 'errors' | 'choices'> & { readonly headers?: Record<string, string> } = {},
+    more: Pick<Problem, 'hint' | 'errors' | 'choices' | 'topic'> & { readonly headers?: Record<string, string> } = {},
   ) {
     super(detail);
     this.code = code;
     this.hint = more.hint;
     this.errors = more.errors;
     this.choices = more.choices;
+    this.topic = more.topic;
     this.headers = more.headers ?? {};
   }
 }
@@ -108,6 +112,7 @@ export function problemBody(problem: HttpProblem, instance: string): Problem {
     ...(problem.hint === undefined ? {} : { hint: problem.hint }),
     ...(problem.errors === undefined ? {} : { errors: problem.errors }),
     ...(problem.choices === undefined ? {} : { choices: problem.choices }),
+    ...(problem.topic === undefined ? {} : { topic: problem.topic }),
   };
 }
 

@@ -4,6 +4,7 @@
  */
 import PQueue from 'p-queue';
 import { StemmaError, shorten } from '../../graph/index.ts';
+import type { TopicMeaning } from '../../graph/model/topic.ts';
 import type { IngestEvent, IngestStage, LineProgress, OnIngestEvent } from '../../ingest/index.ts';
 
 export type IngestTask =
@@ -43,6 +44,8 @@ export interface JobView {
   /** What the ingest reports at its end. */
   readonly report: unknown;
   readonly problem: string | null;
+  /** Present when it failed because its topic has several meanings. */
+  readonly meanings?: readonly TopicMeaning[];
 }
 
 export type JobEvent = { readonly type: 'job'; readonly job: JobView } | IngestEvent;
@@ -163,6 +166,7 @@ export class Jobs {
     if (event.type === 'stage') job.view = { ...job.view, progress: withStage(job.view.progress, event) };
     else if (event.type === 'lines') job.view = { ...job.view, lines: withLines(job.view.lines, event.lines) };
     else if (event.type === 'requests') job.view = { ...job.view, requests: event.sources };
+    else if (event.type === 'meanings') job.view = { ...job.view, meanings: event.meanings };
     else job.view = { ...job.view, notes: [...job.view.notes, event.message].slice(-notesKept) };
     for (const listener of job.listeners) listener(event);
   }

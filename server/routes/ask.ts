@@ -18,7 +18,10 @@ export const askRoutes: readonly AnyRoute[] = [
     handle: async ({ query }, { engine, signal }) => {
       const reply = await ask(engine, query.q, { thisYear: new Date().getFullYear(), signal });
       if (!('notUnderstood' in reply)) return reply;
-      throw new HttpProblem('not-understood', reply.notUnderstood, { choices: reply.nearest });
+      throw new HttpProblem('not-understood', reply.notUnderstood, {
+        choices: reply.nearest,
+        ...(reply.topic && { topic: reply.topic }),
+      });
     },
   }),
   route({

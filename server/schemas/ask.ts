@@ -51,6 +51,7 @@ export const asked = z.union([z.strictObject({ question, said, answer, also, nex
 const noQuestion = z.strictObject({
   notUnderstood: z.string().describe('Why it is no question'),
   nearest: saidQuestions.describe('The nearest questions that are'),
+  topic: z.string().exactOptional().describe('What it asks about, to fetch as "topic: WORDS"'),
 });
 
 export const understood = z

@@ -51,6 +51,12 @@ export const runningJob = z
     notes: z.array(z.string()),
     report: z.unknown().describe('What the ingest reports at its end'),
     problem: z.string().nullable().describe('Why it failed'),
+    meanings: z
+      .array(z.strictObject({ topic: z.string(), papers: z.int(), example: z.string() }))
+      .exactOptional()
+      .describe(
+        'When it failed because its topic has several meanings: a narrower topic for each, its hits, and a title',
+      ),
   })
   .meta({ id: 'RunningJob' });
 
@@ -88,7 +94,7 @@ export const newListBody = z
       .min(1)
       .max(maxListBytes)
       .optional()
-      .describe('Markdown, BibTeX, RIS, CSL-JSON, HTML or a paper a line'),
+      .describe('Markdown, BibTeX, RIS, CSL-JSON, HTML, a paper a line, or "topic: WORDS"'),
     bytes: z
       .base64()
       .min(1)

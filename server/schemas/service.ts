@@ -29,5 +29,6 @@ export const problem = z
     hint: z.string().optional().describe('What to do about it'),
     errors: z.array(z.strictObject({ where: z.string(), message: z.string() })).optional(),
     choices: saidQuestions.optional().describe('With `not-understood`: the nearest questions that can be answered'),
+    topic: z.string().optional().describe('With `not-understood`: what was asked about, to fetch as "topic: WORDS"'),
   })
   .meta({ id: 'Problem', description: 'RFC 9457' });

@@ -2,6 +2,7 @@
 import type { Subject } from '../../answers/study.ts';
 import { StemmaError } from '../../model/errors.ts';
 import { type Meaning, type Names, nameVariants } from '../../questions/names.ts';
+import { fetchAdvice } from '../missing-topic.ts';
 
 /** The likeliest first. */
 export async function findMeanings(names: Names, text: string): Promise<readonly Meaning[]> {
@@ -17,6 +18,6 @@ export async function findSubjects(names: Names, text: string): Promise<readonly
   const [likeliest, ...others] = (await findMeanings(names, text)).map(({ subject }) => subject);
   if (likeliest !== undefined) return [likeliest, ...others];
   throw new StemmaError('not-found', `Nothing in this graph is called "${text.slice(0, 80)}".`, {
-    hint: 'Try the name of a paper, system or topic, or words of a title.',
+    hint: `Try the name of a paper, system or topic, or words of a title. ${fetchAdvice(text)}`.trim(),
   });
 }

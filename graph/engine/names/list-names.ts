@@ -2,6 +2,7 @@
 import { nameKey } from '../../lineage/facts/name-index.ts';
 import { fold } from '../../model/folding.ts';
 import type { ReadingList } from '../../model/reading-list.ts';
+import { topicHeading } from '../../model/topic.ts';
 import type { GraphStore, ListLine } from '../../store/graph-store.ts';
 
 export interface ListPart {
@@ -9,6 +10,8 @@ export interface ListPart {
   readonly entries: ListLine[];
   /** A whole list, or all of them. */
   readonly isList: boolean;
+  /** The key papers of a fetched topic: the name means the topic. */
+  readonly isTopic?: true;
 }
 
 const allLists = ['my list', 'my reading list', 'my papers', 'whole list'];
@@ -30,10 +33,12 @@ export async function listParts(store: GraphStore): Promise<Map<string, ListPart
   };
   for (const list of await store.lists()) {
     const entries = (await store.list(list.id))?.entries ?? [];
-    const names = [...allLists, ...(entries.length < minEntries ? [] : namesOf(list))];
+    const isTopic = entries[0]?.section.at(-1) === topicHeading;
+    if (isTopic) parts.set(`topic:${list.id}`, { name: list.title, entries: [...entries], isList: false, isTopic });
+    const names = [...allLists, ...(isTopic || entries.length < minEntries ? [] : namesOf(list))];
     const whole = names.map((name) => partCalled(name, true));
     for (const entry of entries) {
-      const sections = entry.section.map((heading) => partCalled(heading, false));
+      const sections = (isTopic ? [] : entry.section).map((heading) => partCalled(heading, false));
       for (const part of new Set([...whole, ...sections])) part.entries.push(entry);
     }
   }

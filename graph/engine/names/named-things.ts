@@ -63,7 +63,7 @@ const mostOfName = 12;
 
 export class NamedThings {
   readonly #papers: NamedPapers;
-  /** Systems and sections, by the key of their name. */
+  /** Systems, sections and fetched topics, by the key of their name. */
   readonly #others = new Map<string, NamedThing[]>();
   readonly #otherNames = new Set<string>();
 
@@ -78,9 +78,11 @@ export class NamedThings {
       const papers = papersBehind(system, byId);
       for (const name of [system.name, ...system.aliases]) all.#addSystem(name, system, papers);
     }
-    for (const { name, entries, isList } of (await listParts(store)).values()) {
+    for (const { name, entries, isList, isTopic } of (await listParts(store)).values()) {
       const papers = [...new Set(entries.flatMap((entry) => entry.papers))];
-      if (papers.length > 0) all.#add({ kind: 'section', name, papers, weight: nameWeights.section, isList });
+      if (papers.length === 0) continue;
+      if (isTopic === true) all.#add({ kind: 'topic', name, papers, weight: nameWeights.topic });
+      else all.#add({ kind: 'section', name, papers, weight: nameWeights.section, isList });
     }
     return all;
   }
@@ -104,7 +106,10 @@ export class NamedThings {
   /** Things of exactly this name, in singular or plural. */
   called(name: string): readonly NamedThing[] {
     if (isWholeField(name)) return [this.#wholeField()];
-    return [...this.#papersCalled(name), ...this.#topicCalled(name), ...(this.#others.get(nameKey(name)) ?? [])];
+    const others = this.#others.get(nameKey(name)) ?? [];
+    // A fetched topic is no other meaning than the keyword of its name.
+    const carried = others.some(({ kind }) => kind === 'topic') ? [] : this.#topicCalled(name);
+    return [...this.#papersCalled(name), ...carried, ...others];
   }
 
   /** The most cited papers stand for the field. */

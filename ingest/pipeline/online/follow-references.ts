@@ -91,24 +91,31 @@ async function listsOf(works: readonly SourceRecord[], { found, stages, signal }
   return [...lists.values()].flat();
 }
 
-/** Records for identifiers in lists: from the first source that knows them; only nameless entries are worth a second. */
+/**
+ * Records for identifiers in lists: from the first source that knows them; only nameless entries are worth a second.
+ * @param followedUp an id that a batch misses is requested singly only if it is among this many most cited ones: it may be a
+ * merged work, but most are deleted
+ */
 export async function nameEntries(
   entries: readonly SourceReference[],
   sources: readonly MetadataSource[],
   { found, stages, signal }: Asking,
+  followedUp = 200,
 ): Promise<void> {
   let isFirst = true;
   for (const source of sources.filter(({ capabilities }) => capabilities.needsNetwork)) {
-    const keys = new Set<LookUpKey>();
+    const counts = new Map<LookUpKey, number>();
     for (const entry of entries) {
       const key = keyFor(source, entry.identifiers);
       const isWanted = isFirst || isNameless(entry);
-      if (key !== null && isWanted && found.withKey(key).length === 0) keys.add(key);
+      if (key !== null && isWanted && found.withKey(key).length === 0) counts.set(key, (counts.get(key) ?? 0) + 1);
     }
     isFirst &&= entries.every(({ identifiers }) => keyFor(source, identifiers) === null);
-    if (keys.size === 0) continue;
-    const planned = source.planner?.lookUp([...keys]);
-    const answers = await stages.measure('expand', source, planned, () => source.lookUp([...keys], signal));
+    if (counts.size === 0) continue;
+    const keys = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)! || (a < b ? -1 : 1));
+    const minor = new Set(keys.slice(followedUp));
+    const planned = source.planner?.lookUp(keys);
+    const answers = await stages.measure('expand', source, planned, () => source.lookUp(keys, signal, minor));
     for (const [key, records] of answers) {
       for (const record of records) found.add(record, source, key);
     }

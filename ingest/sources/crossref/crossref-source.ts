@@ -5,6 +5,7 @@ import type { LookUpKey } from '../look-up-key.ts';
 import type { SourceCapabilities, TitleQuery } from '../metadata-source.ts';
 import { ApiSource, batches, idIn } from '../shared/api-source.ts';
 import type { LookUpMethod } from '../shared/fetch-works.ts';
+import { type TopicQuery, topicPageSize } from '../topic-query.ts';
 import { mapWorks } from './mapping.ts';
 import { doisInBatch, fitsFilter, workByDoi, worksByCitation, worksByDois } from './requests.ts';
 
@@ -21,6 +22,7 @@ export class CrossrefSource extends ApiSource {
     references: true,
     needsNetwork: true,
     searchOrder: 1,
+    topicOrder: 3,
     concurrency: 3,
   };
 
@@ -54,6 +56,16 @@ export class CrossrefSource extends ApiSource {
   /** Its search is made for whole citations. */
   searchCitation(citation: string, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
     return this.searchTitle({ title: citation, authors: [], year: null }, limit, signal);
+  }
+
+  searchTopic(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null> {
+    return this.topicPages(query, mapWorks, signal);
+  }
+
+  protected override topicRequests(query: TopicQuery): ApiRequest[] {
+    return query.onlyReviews === true
+      ? []
+      : [worksByCitation({ title: query.words, authors: [], year: null }, topicPageSize)];
   }
 
   protected override understands(key: LookUpKey): boolean {

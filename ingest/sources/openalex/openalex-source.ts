@@ -6,9 +6,10 @@ import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-
 import { ApiSource, idIn } from '../shared/api-source.ts';
 import { fetchWorks } from '../shared/fetch-works.ts';
 import { repeated } from '../source-planner.ts';
+import type { TopicQuery } from '../topic-query.ts';
 import { byCopy, byIdentifier } from './look-up.ts';
 import { mapWorks } from './mapping.ts';
-import { worksByTitle, worksCiting } from './requests.ts';
+import { worksByTitle, worksByTopic, worksCiting } from './requests.ts';
 
 /** What the references and the citing works of one paper cost at most, with default settings. */
 const creditsPerPaper = 3;
@@ -23,6 +24,7 @@ export class OpenAlexSource extends ApiSource {
     filtersCitations: true,
     needsNetwork: true,
     searchOrder: 2,
+    topicOrder: 1,
     searchesForAllWords: true,
     concurrency: 4,
   };
@@ -38,6 +40,14 @@ export class OpenAlexSource extends ApiSource {
     const { items, drops } = mapWorks(answer.content, this.context);
     this.note(drops);
     return items.map((item) => this.remember(item));
+  }
+
+  searchTopic(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null> {
+    return this.topicPages(query, mapWorks, signal);
+  }
+
+  protected override topicRequests(query: TopicQuery): ApiRequest[] {
+    return worksByTopic(query);
   }
 
   async citations(

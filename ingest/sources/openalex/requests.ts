@@ -5,6 +5,7 @@
 import type { ApiRequest } from '../http/api-request.ts';
 import type { CitingOptions, TitleQuery } from '../metadata-source.ts';
 import { doiInPath, idIn } from '../shared/api-source.ts';
+import { type TopicQuery, topicPageSize } from '../topic-query.ts';
 
 const fields = [
   'id',
@@ -33,6 +34,9 @@ export const idsInBatch = 100;
 export const doisInBatch = 50;
 
 export const credits = { single: 0, list: 1, search: 10 } as const;
+
+/** What the references and recent works of a topic cost at most. */
+const creditsAfterTopicSearch = 8;
 
 /** Without it, works of DataCite and of many repositories are left out. */
 const wholeCorpus = ['corpus', 'all'] as const;
@@ -80,16 +84,32 @@ export function worksCiting(id: string, page: number, perPage: number, options: 
 export function worksByTitle({ title }: Pick<TitleQuery, 'title'>, limit: number): ApiRequest | null {
   const words = searchWords(title);
   if (words === '') return null;
-  const query = [
+  return search([
     ['search.title', words],
     ['per_page', String(limit)],
-    ['select', fields],
-  ] as const;
+  ]);
+}
+
+/** The pages of works that have all the words in title or abstract, by relevance and citations. */
+export function worksByTopic({ words, limit, onlyReviews }: TopicQuery): ApiRequest[] {
+  return Array.from({ length: Math.ceil(limit / topicPageSize) }, (_, at) => ({
+    ...search([
+      ['search.title_and_abstract', searchWords(words)],
+      ...(onlyReviews === true ? [['filter', 'type:review'] as const] : []),
+      ['page', String(at + 1)],
+      ['per_page', String(Math.min(limit, topicPageSize))],
+    ]),
+    isAnswer: (content) => hasAnswered(content, at * topicPageSize),
+    reserve: creditsAfterTopicSearch,
+  }));
+}
+
+function search(query: readonly (readonly [string, string])[]): ApiRequest {
   return {
     kind: 'request',
     path: '/works',
     expects: 'json',
-    query,
+    query: [...query, ['select', fields]],
     cost: credits.search,
     isSearch: true,
     isAnswer: hasAnswered,
@@ -130,8 +150,8 @@ function list(query: readonly (readonly [string, string])[], isAnswer?: (content
 }
 
 /** A page without works although some are counted is none. */
-function hasAnswered(content: unknown): boolean {
-  return Array.isArray((content as { results?: unknown } | null)?.results) && !isEmptyThough(content, 0);
+function hasAnswered(content: unknown, before = 0): boolean {
+  return Array.isArray((content as { results?: unknown } | null)?.results) && !isEmptyThough(content, before);
 }
 
 /** No works, although more than so many are counted. */

@@ -1,6 +1,7 @@
 /** Requests to Semantic Scholar's Graph API. Fields stand in the query, ids of a batch in the body. */
 import type { ApiRequest } from '../http/api-request.ts';
 import type { TitleQuery } from '../metadata-source.ts';
+import { topicPageSize } from '../topic-query.ts';
 
 /** The documented limit is 500; with reference lists in the answer fewer keep it below ten megabytes. */
 export const idsInBatch = 100;
@@ -46,21 +47,28 @@ function batch(ids: readonly string[], fields: readonly string[]): ApiRequest {
   };
 }
 
-/** The one best match; hyphens find less. */
+/** The one best match. */
 export function paperByTitle({ title }: Pick<TitleQuery, 'title'>): ApiRequest {
-  const query = title
+  return search('/paper/search/match', title);
+}
+
+/** The first page of papers by relevance. */
+export function papersByTopic(words: string): ApiRequest {
+  return search('/paper/search', words, [['limit', String(topicPageSize)]]);
+}
+
+/** Hyphens find less. */
+function search(path: string, text: string, more: ApiRequest['query'] = []): ApiRequest {
+  const query = text
     .replace(/[-‐‑–—]/g, ' ')
     .replace(/\s+/g, ' ')
     .trim()
     .slice(0, 300);
   return {
     kind: 'request',
-    path: '/paper/search/match',
+    path,
     expects: 'json',
-    query: [
-      ['query', query],
-      ['fields', [...ofPaper, 'abstract', 'openAccessPdf'].join(',')],
-    ],
+    query: [['query', query], ['fields', [...ofPaper, 'abstract', 'openAccessPdf'].join(',')], ...more],
   };
 }
 

@@ -10,6 +10,7 @@ import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-
 import { ApiSource, batches, idIn } from '../shared/api-source.ts';
 import { fetchWorks, type LookUpMethod } from '../shared/fetch-works.ts';
 import { repeated } from '../source-planner.ts';
+import type { TopicQuery } from '../topic-query.ts';
 import { mapBatch, mapCitationPage, mapReferencePage, mapSearch } from './mapping.ts';
 import {
   citationsOf,
@@ -18,6 +19,7 @@ import {
   pageSize,
   paperByTitle,
   papersByIds,
+  papersByTopic,
   referencesOf,
   summariesByIds,
 } from './requests.ts';
@@ -36,6 +38,7 @@ export class SemanticScholarSource extends ApiSource {
     citations: true,
     needsNetwork: true,
     searchOrder: 3,
+    topicOrder: 2,
     asked: 'without-references',
     concurrency: 1,
   };
@@ -53,6 +56,14 @@ export class SemanticScholarSource extends ApiSource {
     const { items, drops } = mapSearch(answer.content, this.context);
     this.note(drops);
     return items.map((item) => this.remember(item));
+  }
+
+  searchTopic(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null> {
+    return this.topicPages(query, mapSearch, signal);
+  }
+
+  protected override topicRequests(query: TopicQuery): ApiRequest[] {
+    return query.onlyReviews === true ? [] : [papersByTopic(query.words)];
   }
 
   async citations(

@@ -16,8 +16,9 @@ import type {
   TitleQuery,
 } from '../metadata-source.ts';
 import { plannedAsking, repeated, type SourcePlanner } from '../source-planner.ts';
+import { type TopicQuery, topicPageSize } from '../topic-query.ts';
 import { type Fetching, fetchWorks, type LookUpMethod, lookUpRequests, type MappedRecord } from './fetch-works.ts';
-import type { Drop, MappingContext } from './record-parts.ts';
+import type { Drop, Mapped, MappingContext } from './record-parts.ts';
 
 export type { MappedRecord };
 
@@ -33,6 +34,7 @@ export abstract class ApiSource implements MetadataSource {
   /** Holds the owner of each list, which may make it only when it is read. */
   readonly #references = new Map<string, Pick<MappedRecord, 'references'>>();
   readonly #asked = new Set<LookUpKey>();
+  readonly #minor = new Set<LookUpKey>();
   readonly #problems: SourceProblem[] = [];
   readonly #drops = new Map<string, number>();
 
@@ -49,9 +51,11 @@ export abstract class ApiSource implements MetadataSource {
   async lookUp(
     keys: readonly LookUpKey[],
     signal?: AbortSignal,
+    minor: ReadonlySet<LookUpKey> = new Set(),
   ): Promise<ReadonlyMap<LookUpKey, readonly SourceRecord[]>> {
     const unknown = this.#unasked(keys);
     for (const key of unknown) this.#asked.add(key);
+    for (const key of unknown) if (minor.has(key)) this.#minor.add(key);
     if (unknown.length > 0) await this.fetchRecords(unknown, signal);
     return new Map(
       keys.flatMap((key) => {
@@ -102,6 +106,29 @@ export abstract class ApiSource implements MetadataSource {
     return null;
   }
 
+  /** The pages of a search by topic; none when the source cannot do this search. */
+  protected topicRequests(_query: TopicQuery): readonly ApiRequest[] {
+    return [];
+  }
+
+  /** Sends the pages of a search by topic until one is short. Returns null when the first does not come. */
+  protected async topicPages(
+    query: TopicQuery,
+    map: (content: unknown, context: MappingContext) => Mapped<MappedRecord>,
+    signal: AbortSignal | undefined,
+  ): Promise<SourceRecord[] | null> {
+    const records: SourceRecord[] = [];
+    for (const [page, request] of this.topicRequests(query).entries()) {
+      const answer = await this.ask('search', [query.words], request, signal);
+      if (answer?.status !== 200) return page === 0 ? null : records;
+      const { items, drops } = map(answer.content, this.context);
+      this.note(drops);
+      records.push(...items.map((item) => this.remember(item)));
+      if (items.length + drops.length < topicPageSize) break;
+    }
+    return records;
+  }
+
   /** Requests for lists that did not come with these records. */
   protected referenceRequests(_records: readonly SourceRecord[]): readonly ApiRequest[] {
     return [];
@@ -129,6 +156,7 @@ export abstract class ApiSource implements MetadataSource {
       signal,
       client: this.client,
       context: this.context,
+      isMinor: (key) => this.#minor.has(key),
       onWork: (work, key) => this.remember(work, key),
       onDrops: (drops) => this.note(drops.filter(({ reason }) => reason !== 'placeholder')),
       onFailure: (keys, failure) => this.#noteFailure('look-up', keys, failure),
@@ -197,6 +225,7 @@ export abstract class ApiSource implements MetadataSource {
     return {
       lookUp: (keys) => plannedAsking(this.requestsFor(this.#unasked(keys)), policy),
       search: (titles) => plannedAsking(repeated(this.searchRequest(anyTitle, 5), titles), policy),
+      topic: (query) => plannedAsking(this.topicRequests(query), policy),
       references: (keys) => plannedAsking(this.referenceRequests(unlisted(keys)), policy),
       citations: (keys, limit) =>
         plannedAsking(

@@ -46,6 +46,8 @@ export interface Fetching {
   readonly client: ApiClient;
   readonly context: MappingContext;
   readonly signal: AbortSignal | undefined;
+  /** Whether a key that a batch misses is left unknown instead of being requested singly. */
+  readonly isMinor: (key: LookUpKey) => boolean;
   readonly onWork: (work: MappedRecord, key: LookUpKey) => void;
   readonly onDrops: (drops: readonly Drop[]) => void;
   readonly onFailure: (keys: readonly LookUpKey[], failure: SourceFailure) => void;
@@ -73,10 +75,16 @@ export async function fetchWorks(keys: readonly LookUpKey[], fetching: Fetching)
     if (at % 200 === 199) await setImmediate();
     fetching.signal?.throwIfAborted();
     const answer = await fetching.client.cached(fetching.method.single(key));
-    if (answer === undefined) uncached.push(key);
-    else takeSingle(key, answer, fetching);
+    if (answer !== undefined) takeSingle(key, answer, fetching);
+    else if (await wasPassedOver(key, fetching)) fetching.onDrops([{ what: key, reason: 'passed-over' }]);
+    else uncached.push(key);
   }
   await fetchParts([uncached], fetching);
+}
+
+/** A miss is cached under the batch of its key alone, so that a look-up for which the key matters still requests it. */
+async function wasPassedOver(key: LookUpKey, { method: { batch }, client, isMinor }: Fetching): Promise<boolean> {
+  return isMinor(key) && batch !== undefined && (await client.cached(batch.request([key])))?.status === 404;
 }
 
 async function fetchParts(parts: readonly (readonly LookUpKey[])[], fetching: Fetching): Promise<void> {
@@ -135,7 +143,11 @@ async function takeBatch(keys: readonly LookUpKey[], answer: Answer, fetching: F
   );
   const hidden: LookUpKey[] = [];
   for (const [key, works] of byKey) {
-    if (works.length === 0 && (hasUnassigned || batch.hides?.(key) === true)) hidden.push(key);
+    const mayBeHidden = works.length === 0 && (hasUnassigned || batch.hides?.(key) === true);
+    if (mayBeHidden && fetching.isMinor(key)) {
+      fetching.onDrops([{ what: key, reason: 'passed-over' }]);
+      await client.cache.write(batch.request([key]), { ...answer, status: 404, body: '' });
+    } else if (mayBeHidden) hidden.push(key);
     else if (!answer.fromCache) {
       const content = batch.join(works);
       const body = typeof content === 'string' ? content : JSON.stringify(content);

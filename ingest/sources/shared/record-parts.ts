@@ -23,6 +23,7 @@ export type DropReason =
   | 'not-an-object'
   | 'sink' // OpenAlex's record of deleted works
   | 'deleted' // an id of the source's own that it no longer knows
+  | 'passed-over' // a batch missed it, and too few papers cite it for a request of its own
   | 'empty-reference' // neither title, author, string nor identifier
   | 'placeholder' // null for an id that the source does not know
   | 'question-refused' // 400, 410, 422 …: the host takes the identifier or title for malformed

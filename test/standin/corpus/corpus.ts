@@ -1,4 +1,5 @@
 /** What the services know in common: papers with identifiers of every service, and who cites whom. */
+import { distinctWords, stem } from '../../../graph/lineage/facts/title-words.ts';
 import { fold, searchWords } from '../../../graph/model/folding.ts';
 import { parseArxivId } from '../../../graph/model/identifiers.ts';
 import { hexOf } from '../seeded.ts';
@@ -41,6 +42,10 @@ export interface Filing {
   readonly mergedId?: string;
   /** OpenAlex lists it only with `corpus=all`. */
   readonly isOutsideCore?: true;
+  /** OpenAlex has deleted it; reference lists still have its id. */
+  readonly isDeleted?: true;
+  /** OpenAlex calls it a review. */
+  readonly isReview?: true;
   /** A DOI that Crossref redirects to this paper, and leaves out of queries. */
   readonly aliasDoi?: string;
   /** The DOI of the paper that this preprint became. */
@@ -131,6 +136,7 @@ export class Corpus {
   readonly #byId = new Map<string, StandinPaper>();
   readonly #citations = new Map<number, Set<StandinPaper>>();
   readonly #words: readonly { readonly title: ReadonlySet<string>; readonly all: ReadonlySet<string> }[];
+  #texts: readonly { readonly title: string; readonly all: string }[] | undefined;
   readonly #holding = new Map<string, number>();
 
   constructor(papers: readonly StandinPaper[]) {
@@ -180,6 +186,29 @@ export class Corpus {
     return words.length === 0
       ? []
       : this.papers.filter(({ index }) => words.every((word) => this.#words[index]!.title.has(word)));
+  }
+
+  /**
+   * Papers that have every word in title or abstract, stemmed and without stop words, best first. Ranked as OpenAlex does:
+   * relevance, doubled for the whole phrase, times 1 + √citations.
+   */
+  aboutTopic(text: string): StandinPaper[] {
+    const stemmed = (words: string): string => ` ${searchWords(words).map(stem).join(' ')} `;
+    this.#texts ??= this.papers.map(({ title, abstract }) => ({
+      title: stemmed(title),
+      all: stemmed(`${title} ${abstract ?? ''}`),
+    }));
+    const [words, phrase] = [distinctWords(text).map((word) => ` ${word} `), stemmed(text)];
+    const score = (paper: StandinPaper): number => {
+      const { title, all } = this.#texts![paper.index]!;
+      const relevance = words.length + words.filter((word) => title.includes(word)).length;
+      return relevance * (all.includes(phrase) ? 2 : 1) * (1 + Math.sqrt(this.citationCount(paper)));
+    };
+    return this.papers
+      .filter(({ index }) => words.length > 0 && words.every((word) => this.#texts![index]!.all.includes(word)))
+      .map((paper) => ({ paper, score: score(paper) }))
+      .sort((a, b) => b.score - a.score || a.paper.index - b.paper.index)
+      .map(({ paper }) => paper);
   }
 
   /** Papers of which every word of the text begins a word. */

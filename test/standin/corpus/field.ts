@@ -56,7 +56,17 @@ function entryOf(work) {
     year: work.publication_year ?? null,
     venue: work.primary_location?.source?.display_name ?? null,
     type: work.type === 'book' ? 'book' : 'article-journal',
-    filing: work.ids?.pmid ? { pmid: work.ids.pmid.split('/').at(-1) } : {},
+    filing: {
+      ...(work.ids?.pmid && { pmid: work.ids.pmid.split('/').at(-1) }),
+      ...(work.type === 'review' && { isReview: true }),
+    },
+    ...(work.abstract_inverted_index && { abstract: abstractOf(work.abstract_inverted_index) }),
     ...(work.doi ? { doi: work.doi.replace('https://doi.org/', '') } : {}),
   };
+}
+
+function abstractOf(index: Record<string, number[]>): string {
+  const words: string[] = [];
+  for (const [word, places] of Object.entries(index)) for (const place of places) words[place] = word;
+  return words.filter(Boolean).join(' ');
 }

@@ -1,4 +1,4 @@
-/** OpenAlex: single works, lists by filter, and searches by title; credits a day and requests a second, by key or without. */
+/** OpenAlex: single works, lists by filter, and searches by title or topic; credits a day and requests a second, by key or without. */
 import type { Corpus, StandinPaper } from '../corpus/corpus.ts';
 import { dataciteDoi } from '../corpus/corpus.ts';
 import type { Holes } from '../corpus/holes.ts';
@@ -10,6 +10,7 @@ const site = 'https://openalex.org';
 /** References of deleted works lead here. */
 const deletedWork = 'W4285719527';
 const openReview = 'https://openreview.net/pdf?id=';
+const topicSearch = 'search.title_and_abstract';
 const mostValues = 100;
 const longestRequestLine = 8_190;
 
@@ -26,7 +27,9 @@ export function openalexService({
 
   function kindOf({ path, query }: StandinRequest) {
     if (path !== '/works') return { kind: 'single', cost: 0 };
-    return query.has('search.title') ? { kind: 'search', cost: 10 } : { kind: 'list', cost: 1 };
+    return query.has('search.title') || query.has(topicSearch)
+      ? { kind: 'search', cost: 10 }
+      : { kind: 'list', cost: 1 };
   }
 
   function admit({ headers, at }: StandinRequest, { cost }: { readonly cost: number }): Admission {
@@ -99,15 +102,14 @@ class Works {
   }
 
   list(query: URLSearchParams): Answer {
-    const found = query.has('search.title')
-      ? this.#corpus.withTitle(query.get('search.title')!)
-      : this.#filtered(query.get('filter') ?? '');
+    const found = this.#found(query);
     if (!Array.isArray(found)) return found;
     const isByDate = query.get('sort') === 'publication_date:desc';
     const rank = (paper: StandinPaper) => (isByDate ? (paper.year ?? 0) : this.#corpus.citationCount(paper));
     const isListed = (paper: StandinPaper) =>
       this.#has(paper) && (!paper.filing.isOutsideCore || query.get('corpus') === 'all');
-    const sorted = found.filter(isListed).sort((a, b) => rank(b) - rank(a) || a.index - b.index);
+    const sorted = found.filter(isListed);
+    if (!query.has(topicSearch)) sorted.sort((a, b) => rank(b) - rank(a) || a.index - b.index);
     const perPage = Number(query.get('per_page') ?? 25);
     const from = (Number(query.get('page') ?? 1) - 1) * perPage;
     const results = sorted.slice(from, from + perPage).map((paper) => this.write(paper));
@@ -154,6 +156,15 @@ class Works {
     };
   }
 
+  #found(query: URLSearchParams): StandinPaper[] | Answer {
+    const [topic, filter] = [query.get(topicSearch), query.get('filter')];
+    if (query.has('search.title')) return this.#corpus.withTitle(query.get('search.title')!);
+    if (topic === null) return this.#filtered(filter ?? '');
+    if (/[*?|]/.test(topic)) return bad('Wildcards require exact search.');
+    if (filter !== null && filter !== 'type:review') return notCovered(`OpenAlex's filter ${filter} in a search`);
+    return this.#corpus.aboutTopic(topic).filter(({ filing }) => filter === null || filing.isReview);
+  }
+
   #filtered(filter: string): StandinPaper[] | Answer {
     const [, rest, fromYear] = /^(.*),from_publication_date:(\d{4})-\d\d-\d\d$/.exec(filter) ?? [];
     if (rest !== undefined) {
@@ -181,6 +192,7 @@ class Works {
   }
 
   #has(paper: StandinPaper): boolean {
+    if (paper.filing.isDeleted) return false;
     return paper.ids.doi !== null || !this.#holes.hit('openalexUnknown', paper);
   }
 
@@ -195,7 +207,7 @@ class Works {
     const linked = this.#corpus
       .references(paper)
       .filter((cited) => cited.ids.doi !== null || !this.#holes.hit('openalexUnlinked', cited, paper))
-      .filter((cited) => this.#has(cited))
+      .filter((cited) => this.#has(cited) || cited.filing.isDeleted)
       .map(({ ids, filing }) => filing.mergedId ?? ids.openalex);
     const lost =
       paper.work === undefined && linked.length > 0 && paper.index % 40 === 7

@@ -1,4 +1,4 @@
-/** Semantic Scholar: batches, references with how they are used, citations, and the best match for a title. */
+/** Semantic Scholar: batches, references with how they are used, citations, the best match for a title, and searches by topic. */
 import { searchWords } from '../../../graph/model/folding.ts';
 import type { Corpus, Reference, StandinPaper } from '../corpus/corpus.ts';
 import type { Holes } from '../corpus/holes.ts';
@@ -25,6 +25,12 @@ export function s2Service({ corpus, key, holes, crowding }: ServiceSetting): Ser
       return json(ids.map((id) => find(id)).map((paper) => (paper === undefined ? null : write(paper))));
     }
     if (path === `${basePath}/paper/search/match`) return match(query.get('query') ?? '', write);
+    if (path === `${basePath}/paper/search`) {
+      const hits = corpus.aboutTopic(query.get('query') ?? '').filter((paper) => !holes.hit('s2Unknown', paper));
+      const data = hits.slice(0, Number(query.get('limit') ?? 100)).map(write);
+      // Without a hit there is no `data`.
+      return json({ total: hits.length, offset: 0, ...(hits.length > 0 && { data }) });
+    }
     const [, id = '', list] = /\/paper\/(.+)\/(references|citations)$/.exec(path) ?? [];
     const paper = find(decoded(id));
     if (list === undefined) return notCovered(path);

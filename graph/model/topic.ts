@@ -1,0 +1,32 @@
+/** Topics that are fetched from the sources: how users name one, and how its list is recognized. */
+
+/** The only section of a fetched topic's list. The list's title then names a topic, not a course. */
+export const topicHeading = 'Key papers of this topic';
+
+/** After the words of a topic: fetch all of its meanings together. */
+export const allMeanings = '(all meanings)';
+
+/** One of several things that the words of a topic mean. */
+export interface TopicMeaning {
+  /** A narrower topic that fetches this meaning. */
+  readonly topic: string;
+  /** Search hits that have it. */
+  readonly papers: number;
+  /** The title of the best of them. */
+  readonly example: string;
+}
+
+/** Returns the words of "topic: WORDS", which may be empty; null for any other text. */
+export function topicIn(text: string): string | null {
+  const words = /^topic\s*:(.*)$/i.exec(text.trim())?.[1];
+  return words === undefined ? null : words.replace(/\s+/g, ' ').trim();
+}
+
+export function topicCommand(words: string): string {
+  return `stemma ingest ${quoted(`topic: ${words}`)}`;
+}
+
+/** Words as one argument of a command. Drops what a shell would interpret inside double quotes; searches ignore it too. */
+export function quoted(words: string): string {
+  return `"${words.replace(/[\s"`$\\!\p{Cc}]+/gu, ' ').trim()}"`;
+}

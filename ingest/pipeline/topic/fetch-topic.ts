@@ -1,0 +1,92 @@
+/** Fetches a topic: its hits, the references that they share and some recent work. Stores nothing. */
+import type { SourceRecord } from '../../evidence.ts';
+import { type OnIngestEvent, stageProgress } from '../../progress.ts';
+import type { MetadataSource } from '../../sources/metadata-source.ts';
+import { type Edge, edgeLists } from '../online/follow-references.ts';
+import type { Asking } from '../online/identify.ts';
+import { type CitedWork, citedWorks, recentWorks, sharedReferences, topicSize } from './gather-topic.ts';
+import { meaningsOf } from './meanings.ts';
+import { type Hit, keysOf, searchTopic } from './search-topic.ts';
+import { noHits, notSearched, severalMeanings, tooFewReferences } from './topic-failures.ts';
+import type { Topic } from './topic-list.ts';
+
+export interface FetchedTopic {
+  readonly hits: readonly Hit[];
+  readonly cited: readonly CitedWork[];
+  readonly recent: readonly SourceRecord[];
+  /** The foundations by weight, then reviews, then recent work. */
+  readonly keyPapers: readonly SourceRecord[];
+  /** All of these works, with the citations among them. */
+  readonly edge: Edge;
+}
+
+export interface TopicRequest {
+  /** Networked ones. */
+  readonly sources: readonly MetadataSource[];
+  readonly thisYear: number;
+  readonly onEvent?: OnIngestEvent | undefined;
+}
+
+/** Works that two hits or more must cite. */
+const minShared = 3;
+const listed = { reviews: 3, recent: 5 };
+
+/** @throws StemmaError `source-unavailable`, `not-found` (no hits, too few references), `ambiguous` (several meanings) */
+export async function fetchTopic(
+  { words, takesAllMeanings }: Topic,
+  { sources, thisYear, onEvent }: TopicRequest,
+  asking: Asking,
+): Promise<FetchedTopic> {
+  const during = async <T>(stage: 'search' | 'expand' | 'citations', work: () => Promise<T>): Promise<T> => {
+    stageProgress(stage, onEvent)(0, 1);
+    const result = await work();
+    stageProgress(stage, onEvent)(1, 1);
+    return result;
+  };
+  const hits = await during('search', async () => {
+    const answered = await searchTopic(words, sources, asking);
+    if (answered === null) throw notSearched(words, sources);
+    return answered;
+  });
+  if (hits.length === 0) throw noHits(words);
+  if (sharedReferences(hits).filter(([, citedBy]) => citedBy > 1).length < minShared) {
+    throw tooFewReferences(words, hits.length, hits.filter(({ cites }) => cites.length > 0).length);
+  }
+  const meanings = takesAllMeanings ? [] : meaningsOf(words, hits);
+  if (meanings.length > 0) {
+    onEvent?.({ type: 'meanings', meanings });
+    throw severalMeanings(words, meanings);
+  }
+  const cited = await during('expand', () => citedWorks(hits, sources, asking));
+  if (cited.length === 0) throw notSearched(words, sources);
+  const recent = await during('citations', () => recentWorks(cited, sources, asking, thisYear));
+  const { found } = asking;
+  const works = found.related(
+    [...hits, ...cited]
+      .map(({ record }) => record)
+      .concat(recent)
+      .flatMap(keysOf),
+  );
+  const keyPapers = keyPapersOf(hits, cited, recent).map(({ key }) => found.records.get(key)!);
+  return { hits, cited, recent, keyPapers, edge: await edgeLists(works, asking) };
+}
+
+function keyPapersOf(
+  hits: readonly Hit[],
+  cited: readonly CitedWork[],
+  recent: readonly SourceRecord[],
+): SourceRecord[] {
+  const core = cited
+    .filter(({ citedBy }) => citedBy > 1)
+    .slice(0, topicSize.core)
+    .map(({ record }) => record);
+  const coreKeys = new Set(core.flatMap(keysOf));
+  const coverage = ({ cites }: Hit): number => cites.filter((key) => coreKeys.has(key)).length;
+  const reviews = hits.filter((hit) => hit.isReview && coverage(hit) > 0).sort((a, b) => coverage(b) - coverage(a));
+  const all = [
+    ...core,
+    ...reviews.slice(0, listed.reviews).map(({ record }) => record),
+    ...recent.slice(0, listed.recent),
+  ];
+  return [...new Map(all.map((record) => [record.key, record])).values()];
+}
