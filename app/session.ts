@@ -129,6 +129,8 @@ export async function openForQuestions(config: Config): Promise<{ graph: GraphSt
     return { graph: await openConfiguredStore(config, { create: false }), library: null };
   }
   const stores = await openStores(config, { create: false });
+  if (stores.library.evidence.staleCount() > 5_000)
+    warn('Updating the cited works of this library to the new version. This happens once, and may take a few minutes.');
   // A run that was killed may have left the graph behind.
   if (!(await followUnlessBusy(stores)))
     warn('Another process is bringing the graph up to date: answers may lack some of it.');

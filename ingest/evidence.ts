@@ -19,6 +19,9 @@ export interface Evidence {
 /** The source of records read from PDFs. Their fields are inferred from a page's layout, so all other records go first. */
 export const pdfSource = 'pdf';
 
+/** The source of records that are entries of the user's bibliographies. */
+export const listSource = 'list';
+
 export function authorNames(authors: readonly Author[]): string[] {
   return authors.map(({ name }) => name);
 }

@@ -89,6 +89,7 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
       `  ${name} = ${name === 'month' && months.includes(value!) ? value : `{${dialect === 'bibtex' && name !== 'url' ? withRareAccents(value!) : value}}`},\n`,
   );
   const missing = missingFields(type, venueField, new Set(fields.map(([name]) => name)));
+  if (paper.titleStatus === 'shortened') missing.unshift('title in full');
   return `@${type}{${item.id},\n${lines.join('')}}\n${missing.length === 0 ? '' : `% Missing: ${missing.join(', ')}\n`}`;
 }
 

@@ -51,7 +51,7 @@ export function nameInTitle(title: string): string | null {
 /** "The Part-Time Parliament (Lamport 1998)"; two authors are both named, of more the first. */
 export function describePaper({ title, titleStatus, authors, year }: Omit<Labeled, 'id'>): string {
   // The reference names author and year already.
-  if (titleStatus === 'missing') return title;
+  if (titleStatus === 'missing' && title !== '') return title;
   const [first, second] = authors.slice(0, 2).map(({ name }) => surname(name));
   const hasMore = authors.length > 2 || authors.at(-1)?.andOthers === true;
   const who = hasMore ? `${first} et al.` : second === undefined ? first : `${first} and ${second}`;

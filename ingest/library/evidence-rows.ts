@@ -39,6 +39,9 @@ export interface EvidenceWritten {
   readonly changedKeys: readonly ChangedKey[];
 }
 
+/** A bound on memory. */
+const staleAtOnce = 20_000;
+
 export class EvidenceRows {
   readonly #connection: Connection;
   readonly #notes: ChangeNotes;
@@ -72,6 +75,7 @@ export class EvidenceRows {
       for (const id of written.gone) gone.add(id);
     };
     const inForce = this.#formerIds.inDecisions(decided);
+    while (this.staleCount() > 0) merge(nothing, inForce, []);
     // Decisions may concern forms that did not change, so they are merged even when nothing else is.
     const parts = plan.length === 0 && decidedIds.length > 0 ? [nothing] : plan;
     for (const [at, part] of parts.entries()) merge(part, inForce, at === 0 ? decidedIds : []);
@@ -82,6 +86,11 @@ export class EvidenceRows {
       plan.reduce((sum, { added, removed }) => sum + added[kind].length + removed[kind].length, 0);
     const counts = { records: count('records'), references: count('references') };
     return { touched: eachOf(touched), gone: [...gone], ...counts, changedKeys: changedKeys() };
+  }
+
+  /** How many forms an earlier release merged by other rules. The next `write` merges them again. */
+  staleCount(): number {
+    return this.#connection.get<[number]>('SELECT count(*) FROM stale_forms')![0];
   }
 
   records(keys: readonly string[]): Map<string, SourceRecord> {
@@ -101,7 +110,7 @@ export class EvidenceRows {
       references: references.filter((reference) => reader.namesSomething(reference)),
     });
     const change = mergeChange(
-      { added: naming(part.added), removed: naming(part.removed) },
+      { added: naming(part.added), removed: naming(part.removed), again: rows.takeStale(staleAtOnce) },
       rows,
       decided,
       decidedIds,
@@ -167,6 +176,7 @@ export class EvidenceRows {
     const placed: Placed[] = [];
     const elsewhere: number[] = [];
     const citing = new Set<string>();
+    const heirs = groupBy(replaced.gone.values(), (id) => id);
     for (const forms of components) {
       const component = componentOf(forms);
       for (const form of forms) {
@@ -179,7 +189,8 @@ export class EvidenceRows {
         placed.push({ row, id, isSame });
         const formerId = known === undefined ? undefined : before.works.get(known.work)!;
         if (form.record !== undefined && formerId !== id) for (const one of [id, formerId ?? id]) citing.add(one);
-        if (known !== undefined && !isCarriedAlong(formerId!, id, replaced)) elsewhere.push(known.n);
+        if (known !== undefined && !isCarriedAlong(formerId!, id, replaced, heirs.get(id)?.length))
+          elsewhere.push(known.n);
       }
     }
     return { placed, elsewhere, citing };
@@ -258,10 +269,15 @@ interface ChangedCitations {
 }
 
 /** The graph moves all citations of a former id to the work that has it now; forms that went there too need no more. */
-function isCarriedAlong(formerId: string, id: string, { rows, gone, before }: ReplacedWorks): boolean {
+function isCarriedAlong(
+  formerId: string,
+  id: string,
+  { rows, gone, before }: ReplacedWorks,
+  idsTakenOver = 0,
+): boolean {
   if (rows.has(formerId)) return formerId === id;
   // Of two works that became one, what cites both must be read again.
-  return gone.get(formerId) === id && !before.has(id) && [...gone.values()].filter((to) => to === id).length === 1;
+  return gone.get(formerId) === id && !before.has(id) && idsTakenOver === 1;
 }
 
 /** Nothing about the row has to be written: a form that was read and not changed is still the same object. */

@@ -2,7 +2,7 @@
 import { fold } from '../../graph/model/folding.ts';
 import { linkIdentifiers } from '../read/links/link-identifiers.ts';
 import type { Form } from '../works/forms.ts';
-import { identityKeys, titleKeys } from '../works/shared-keys.ts';
+import { identityKeys, pairKeys } from '../works/shared-keys.ts';
 import { hashKey } from './key-hash.ts';
 
 /** Whoever cites a work without its title names the first authors. */
@@ -23,7 +23,7 @@ function keysOf(form: Form): string[] {
   return [
     `key ${form.key}`,
     ...identityKeys(form).map((key) => `id ${key}`),
-    ...titleKeys(form).has.map((key) => `title ${key}`),
+    ...pairKeys(form).has.map((key) => `title ${key}`),
     ...(year === null ? [] : authors.surnames.slice(0, authorsIndexed).map((surname) => authorKey(surname, year))),
     ...shortNames.map((name) => `name:${fold(name)}`),
     ...(url === null ? [] : [`url:${linkIdentifiers(url).canonicalUrl}`]),

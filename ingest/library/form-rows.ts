@@ -98,6 +98,14 @@ export class FormRows implements KnownForms {
     return rows.map((row) => this.#toRow(row));
   }
 
+  /** Takes some of the forms that wait to be merged by today's rules. */
+  takeStale(limit: number): FormRow[] {
+    const taken = this.#connection.all<[number, number]>('SELECT n, form FROM stale_forms ORDER BY n LIMIT ?', [limit]);
+    this.#connection.run('DELETE FROM stale_forms WHERE n <= ?', [taken.at(-1)?.[0] ?? 0]);
+    this.#read(taken.map(([, form]) => form));
+    return taken.flatMap(([, form]) => this.#rows.get(form) ?? []);
+  }
+
   /** Brings rows up to date; those without a number are new, and get theirs here. @returns the numbers, in the same order */
   write(forms: readonly PlacedForm[]): number[] {
     let [next] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) + 1 FROM forms')!;

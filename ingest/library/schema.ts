@@ -118,6 +118,18 @@ UPDATE library_state SET change = change + 1 WHERE EXISTS (SELECT 1 FROM former_
 INSERT OR REPLACE INTO changed_papers SELECT now, (SELECT change FROM library_state) FROM former_ids;
 `;
 
+const staleForms = 'CREATE TABLE stale_forms (n INTEGER PRIMARY KEY, form INTEGER NOT NULL)';
+
+/** The next change merges these again: references of databases, works in capitals, and works of several listed records. */
+const noteCitedWorks = `
+INSERT INTO stale_forms (form) SELECT f.n FROM forms AS f CROSS JOIN works AS w ON w.n = f.work
+  WHERE instr(f.body, '"print":') OR instr(f.body, '"isUntitled":')
+    OR iif(json_valid(w.body), w.body ->> 'title' NOT GLOB '*[a-z]*' OR w.body ->> 'venue' NOT GLOB '*[a-z]*', false)
+    OR f.work IN (SELECT own.work FROM source_records AS r CROSS JOIN forms AS own ON own.record = r.n
+      WHERE r.source = 'list' GROUP BY own.work HAVING count(*) > 1)
+  ORDER BY f.component;
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -130,6 +142,9 @@ export const libraryPart: SchemaPart = {
     indexFormsAgain,
     formerIds,
     keepMatches,
+    indexFormsAgain,
+    staleForms,
+    noteCitedWorks,
   ],
 };
 

@@ -12,6 +12,7 @@ import type { Stores } from '../library/stores.ts';
 import type { OnIngestEvent } from '../progress.ts';
 import { inParts } from './in-parts.ts';
 import { listContents } from './list-contents.ts';
+import { mergeStale } from './merge-stale.ts';
 
 /** Papers in one transaction of the graph. */
 const batchSize = 5_000;
@@ -45,6 +46,7 @@ export async function followIfThere(
   onEvent: OnIngestEvent = () => {},
   patience?: number,
 ): Promise<Followed> {
+  await mergeStale(library, patience);
   try {
     const onProgress = (done: number, total: number) => onEvent({ type: 'stage', stage: 'store', done, total });
     const follow = () => followLibrary(library, graph, onProgress);

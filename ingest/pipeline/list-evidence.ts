@@ -1,11 +1,10 @@
 /** What a list itself says of works: its entries print them as a bibliography does, and a person may have said what they mean. */
 import { identifierKeys, idSchemes, parseIdentifier, type Scheme } from '../../graph/model/identifiers.ts';
 import { scholarlyKinds } from '../../graph/model/reading-list.ts';
-import type { Evidence, SourceRecord, SourceReference } from '../evidence.ts';
+import { type Evidence, listSource, type SourceRecord, type SourceReference } from '../evidence.ts';
 import type { EntryDecision } from '../library/decisions.ts';
 import { canonicalId } from '../library/decisions-check.ts';
 import type { PaperMention, ReadItem } from '../read/entry/read-item.ts';
-import { listSource } from '../works/work.ts';
 import type { ReadList } from './list-input.ts';
 
 /** Keys its strings; those of its records begin with it. */

@@ -8,16 +8,18 @@ import { groupBy } from '../../graph/model/group-by.ts';
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import { type Comparable, compareDescriptions, haveDifferentSubtitles, type Verdict } from './compare.ts';
 import type { Form } from './forms.ts';
+import { joinPlaces } from './join-places.ts';
 import { isSameLocation } from './locator.ts';
 import { looseRule } from './loose-references.ts';
 import type { Pair } from './pairs.ts';
 import { haveOpposedIdentifiers, isTellingAlone, recordRule } from './record-rules.ts';
-import { arePartsOfBook, areSeparatePieces } from './separate-pieces.ts';
+import { isRetitled } from './retitled.ts';
+import { areParts, areSeparatePieces, isMislinked } from './separate-pieces.ts';
 import { ownKeys, wordsKey } from './shared-keys.ts';
 import { statedPairs } from './stated-pairs.ts';
 import { titleSimilarity } from './title-similarity.ts';
 
-export type JoinRule = Pair['rule'] | 'identifier' | 'stated' | 'location' | 'title-id' | 'same-as';
+export type JoinRule = Pair['rule'] | 'identifier' | 'stated' | 'location' | 'retitled' | 'title-id' | 'same-as';
 
 /** A printed form that fits two different works equally well; it is kept apart from both. */
 export interface Ambiguity {
@@ -62,18 +64,16 @@ export function clusterForms(
     'title-id',
   );
   groups.joinDecided();
-  const [byTitle, inStrings] = [true, false].map((isTitle) =>
-    toEdges(
-      forms,
-      pairs.filter(({ rule }) => (rule !== 'title-in-string') === isTitle),
-    ),
-  ) as [Edge[], Edge[]];
+  const edges = toEdges(forms, pairs);
+  const byTitle = edges.filter(({ rule }) => rule !== 'title-in-string' && rule !== 'partial' && rule !== 'edition');
   groups.joinAlong(byTitle.filter(({ records }) => records === 2));
   const ambiguities = findAmbiguities(forms, byTitle, groups);
   const apart = new Set(ambiguities.map(({ form }) => form));
   groups.joinAlong(byTitle.filter((edge) => !isCut(edge, forms, apart)));
-  groups.joinStrings(inStrings);
+  groups.joinStrings(edges.filter(({ rule }) => rule === 'title-in-string'));
+  groups.joinRetitled();
   groups.joinLocated();
+  joinPlaces(forms, edges, groups);
   return { works: groups.works(), ambiguities, ruleOf: groups.ruleOf };
 }
 
@@ -136,26 +136,24 @@ class Groups {
     this.#members = forms.map((_, at) => [at]);
   }
 
-  /** Joins forms that share a key, each to the first that has it, unless what they print contradicts. */
+  /** Joins forms that share a key, each to the first that has it and that it does not contradict. */
   joinBy(keysOf: (form: Form) => readonly string[], rule: 'identifier' | 'title-id'): void {
-    const firstWith = new Map<string, number>();
+    const heads = new Map<string, number[]>();
     this.#forms.forEach((form, at) => {
       for (const key of keysOf(form)) {
-        const first = firstWith.get(key);
-        if (first === undefined) firstWith.set(key, at);
-        else if (rule === 'identifier' ? this.#isBelievable(first, at) : this.#isSameTitle(first, at))
-          this.#join(first, at, rule);
+        const known = heads.get(key) ?? [];
+        const head = known.find((one) =>
+          rule === 'identifier' ? this.#isBelievable(one, at) : this.#isSameTitle(one, at),
+        );
+        if (head !== undefined) this.join(head, at, rule);
+        else if (known.length < comparedMembers) heads.set(key, [...known, at]);
       }
     });
   }
 
   joinStated(): void {
     for (const [a, b] of statedPairs(this.#forms)) {
-      const others = this.#membersOf(b);
-      const isHeldApart = this.#membersOf(a).some((one) =>
-        others.some((other) => this.#isDecidedDifferent(one, other)),
-      );
-      if (!isHeldApart && this.#isBelievable(a, b)) this.#join(a, b, 'stated');
+      if (!this.areDecidedApart(a, b) && this.#isBelievable(a, b)) this.join(a, b, 'stated');
     }
   }
 
@@ -168,7 +166,7 @@ class Groups {
     for (const [one, other] of this.#decided.same) {
       const a = byKey.get(one);
       const b = byKey.get(other);
-      if (a !== undefined && b !== undefined) this.#join(a, b, 'same-as');
+      if (a !== undefined && b !== undefined) this.join(a, b, 'same-as');
     }
   }
 
@@ -176,7 +174,7 @@ class Groups {
   joinAlong(edges: readonly Edge[]): void {
     for (const { a, b, rule, records } of edges) {
       if (this.areJoined(a, b) || (records < 2 && this.hasRecord(a) && this.hasRecord(b))) continue;
-      if (this.#mayJoin(a, b)) this.#join(a, b, rule);
+      if (this.#mayJoin(a, b)) this.join(a, b, rule);
     }
   }
 
@@ -185,8 +183,8 @@ class Groups {
     const best = [...edges].sort((x, y) => y.rank - x.rank || x.a - y.a || x.b - y.b);
     for (const { a, b, rule } of best) {
       const string = this.#forms[a]!.wholeString === null ? b : a;
-      const isTold = this.#membersOf(string).some(({ wholeString }) => wholeString === null);
-      if (!isTold && !this.#areOpposed(a, b)) this.#join(a, b, rule);
+      const isTold = this.membersOf(string).some(({ wholeString }) => wholeString === null);
+      if (!isTold && !this.#areOpposed(a, b)) this.join(a, b, rule);
     }
   }
 
@@ -199,34 +197,55 @@ class Groups {
         const near = located
           .slice(0, 4 * comparedMembers)
           .filter((other) => isSameLocation(forms[at]!.locator, forms[other]!.locator));
-        const roots = [...new Set(near.map((other) => this.#root(other)))];
+        const roots = [...new Set(near.map((other) => this.root(other)))];
         const others = roots.filter((root) => !this.areJoined(root, at) && !this.#areOpposed(root, at));
-        const known = (member: number) => howWellKnown(this.#membersOf(member));
+        const known = (member: number) => howWellKnown(this.membersOf(member));
         const [best, second] = others.sort((a, b) => known(b) - known(a));
         if (best === undefined) continue;
         const isClear = known(best) > known(at) && (second === undefined || known(second) < known(best));
-        if (isClear || known(best) + known(at) === 0) this.#join(best, at, 'location');
+        if (isClear || known(best) + known(at) === 0) this.join(best, at, 'location');
+      }
+    }
+  }
+
+  /** Records and references with titles are one work when they are at one location and their titles are variants. */
+  joinRetitled(): void {
+    const titled = [...this.#forms.keys()].filter((at) => this.#forms[at]!.wholeString === null);
+    for (const [key, located] of groupBy(titled, (at) => this.#forms[at]!.locator?.key)) {
+      for (const [place, at] of key ? located.entries() : []) {
+        const isVariant = (other: number) =>
+          !this.areJoined(other, at) && isRetitled(this.#forms[other]!, this.#forms[at]!);
+        const other = located.slice(0, Math.min(place, comparedMembers)).find(isVariant);
+        if (other !== undefined && !this.areDecidedApart(other, at)) this.join(other, at, 'retitled');
       }
     }
   }
 
   areJoined(a: number, b: number): boolean {
-    return this.#root(a) === this.#root(b);
+    return this.root(a) === this.root(b);
+  }
+
+  areDecidedApart(a: number, b: number): boolean {
+    if (this.#decided.different.length === 0) return false;
+    const [left, right] = [a, b].map((at) => new Set(this.membersOf(at).flatMap(ownKeys)));
+    return this.#decided.different.some(
+      ([one, other]) => (left!.has(one) && right!.has(other)) || (left!.has(other) && right!.has(one)),
+    );
   }
 
   hasRecord(at: number): boolean {
-    return this.#membersOf(at).some(({ record }) => record !== undefined);
+    return this.membersOf(at).some(({ record }) => record !== undefined);
   }
 
   works(): Form[][] {
-    const roots = [...new Set(this.#forms.map((_, at) => this.#root(at)))];
+    const roots = [...new Set(this.#forms.map((_, at) => this.root(at)))];
     return roots
       .map((root) => [...this.#members[root]!].sort((a, b) => a - b))
       .sort((a, b) => a[0]! - b[0]!)
       .map((members) => members.map((member) => this.#forms[member]!));
   }
 
-  #root(at: number): number {
+  root(at: number): number {
     let root = at;
     while (this.#parent[root] !== root) root = this.#parent[root]!;
     for (let next = at; next !== root; ) {
@@ -237,19 +256,19 @@ class Groups {
     return root;
   }
 
-  #join(a: number, b: number, rule: JoinRule): void {
-    const [kept, given] = [this.#root(a), this.#root(b)].sort((x, y) => x - y) as [number, number];
+  join(a: number, b: number, rule: JoinRule): void {
+    const [kept, given] = [this.root(a), this.root(b)].sort((x, y) => x - y) as [number, number];
     if (kept === given) return;
     // The form that brought its group along is the one that stands for the step.
-    const newcomer = this.#root(a) === given ? a : b;
+    const newcomer = this.root(a) === given ? a : b;
     if (!this.ruleOf.has(this.#forms[newcomer]!)) this.ruleOf.set(this.#forms[newcomer]!, rule);
     this.#parent[given] = kept;
     this.#members[kept]!.push(...this.#members[given]!);
     this.#members[given] = [];
   }
 
-  #membersOf(at: number): Form[] {
-    return this.#members[this.#root(at)]!.map((member) => this.#forms[member]!);
+  membersOf(at: number): Form[] {
+    return this.#members[this.root(at)]!.map((member) => this.#forms[member]!);
   }
 
   /**
@@ -259,8 +278,8 @@ class Groups {
   #isBelievable(a: number, b: number): boolean {
     const [formA, formB] = [this.#forms[a]!, this.#forms[b]!];
     if (formA.record !== undefined && formB.record !== undefined)
-      return !this.#isDecidedDifferent(formA, formB) && !arePartsOfBook(formA, formB);
-    if (hasNoTitle(formA.comparable) || hasNoTitle(formB.comparable)) return true;
+      return !this.#isDecidedDifferent(formA, formB) && !areParts(formA, formB);
+    if (hasNoTitle(formA.comparable) || hasNoTitle(formB.comparable)) return !isMislinked(formA, formB);
     if (titleSimilarity(formA.comparable, formB.comparable) >= 0.5) return true;
     const { rule, share } = compareDescriptions(formA.comparable, formB.comparable);
     return Number.isNaN(share) ? !areOfOtherWords(formA.comparable, formB.comparable) : rule !== 'authors';
@@ -275,18 +294,16 @@ class Groups {
 
   /** Nothing in either group contradicts anything in the other, and what stands for the groups is not merely alike. */
   #mayJoin(a: number, b: number): boolean {
-    return (
-      !this.#areOpposed(a, b) && !this.#areMerelyAlike(spokesman(this.#membersOf(a)), spokesman(this.#membersOf(b)))
-    );
+    return !this.#areOpposed(a, b) && !this.#areMerelyAlike(spokesman(this.membersOf(a)), spokesman(this.membersOf(b)));
   }
 
   #areOpposed(a: number, b: number): boolean {
-    const [left, right] = [this.#membersOf(a), this.#membersOf(b)].map((members) => members.slice(0, comparedMembers));
-    return left!.some((one) => right!.some((other) => this.#contradict(one, other)));
+    const [left, right] = [this.membersOf(a), this.membersOf(b)].map((members) => members.slice(0, comparedMembers));
+    return this.areDecidedApart(a, b) || left!.some((one) => right!.some((other) => this.#contradict(one, other)));
   }
 
   #contradict(a: Form, b: Form): boolean {
-    if (this.#isDecidedDifferent(a, b) || areSeparatePieces(a, b)) return true;
+    if (areSeparatePieces(a, b)) return true;
     const haveDifferentIdentifiers = haveOpposedIdentifiers(a.identifiers, b.identifiers);
     if (hasNoTitle(a.comparable) || hasNoTitle(b.comparable)) return haveDifferentIdentifiers;
     const verdict = compareDescriptions(a.comparable, b.comparable);

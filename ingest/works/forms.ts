@@ -7,6 +7,7 @@ import { type Identifiers, identifierKeys } from '../../graph/model/identifiers.
 import type { Author } from '../../graph/model/paper.ts';
 import { authorNames, type Evidence, type SourceRecord, type SourceReference } from '../evidence.ts';
 import { normalizeTitle } from '../titles.ts';
+import { type CitedPlace, toCitedPlace } from './cited-place.ts';
 import { type Comparable, type Description, toComparable } from './compare.ts';
 import { type Locator, toLocator } from './locator.ts';
 import { titleIdOf } from './paper-id.ts';
@@ -23,6 +24,7 @@ export interface Form {
   readonly titleId: string;
   /** Of a record, and of a reference that a database gave in parts. */
   readonly locator: Locator | undefined;
+  readonly place: CitedPlace | undefined;
   /** Present when the form is a record. */
   readonly record?: SourceRecord;
   /** How strings print it; empty for a record. */
@@ -49,11 +51,13 @@ type Mold = Omit<Form, 'prints' | 'strings'>;
 export class FormReader {
   readonly #ready = new Map<string, Pick<Form, 'comparable' | 'wholeString' | 'titleId'>>();
   readonly #molds = new Map<SourceReference, Mold>();
+  readonly #moldsByKey = new Map<string, Mold>();
 
   ofRecord(record: SourceRecord): Form {
     const { key, title, year, identifiers } = record;
     const ready = this.#describe({ title, authors: authorNames(record.authors), year }, null);
-    return { key, ...ready, identifiers, locator: toLocator(record, ready.comparable), record, prints: [], strings: 0 };
+    const [locator, place] = [toLocator(record, ready.comparable), toCitedPlace(record, ready.comparable)];
+    return { key, ...ready, identifiers, locator, place, record, prints: [], strings: 0 };
   }
 
   ofReference(reference: SourceReference): Mold {
@@ -69,8 +73,21 @@ export class FormReader {
       title === null ? raw : null,
     );
     const { comparable, wholeString, titleId } = ready;
-    const mold = { comparable, wholeString, titleId, identifiers, locator: toLocator(reference, comparable) };
-    return { key: moldKey(mold), ...mold };
+    const locator = toLocator(reference, comparable);
+    const key = moldKey({ comparable, wholeString, titleId, identifiers, locator });
+    const known = this.#moldsByKey.get(key);
+    if (known !== undefined) return known;
+    const mold = {
+      key,
+      comparable,
+      wholeString,
+      titleId,
+      identifiers,
+      locator,
+      place: toCitedPlace(reference, comparable),
+    };
+    this.#moldsByKey.set(key, mold);
+    return mold;
   }
 
   /** A string of dots and brackets names no work: it is kept, and makes no paper. */
@@ -133,11 +150,11 @@ export function withPrints(mold: Mold, prints: readonly Print[]): Form {
 
 /** Field by field: in Node 20 a spread object that gets further fields is slow to make and to read. */
 function printedForm(
-  { key, comparable, wholeString, titleId, identifiers, locator }: Mold,
+  { key, comparable, wholeString, titleId, identifiers, locator, place }: Mold,
   prints: readonly Print[],
   strings: number,
 ): Form {
-  return { key, comparable, wholeString, titleId, identifiers, locator, prints, strings };
+  return { key, comparable, wholeString, titleId, identifiers, locator, place, prints, strings };
 }
 
 export function toPrint({ title, raw, authors, venue }: SourceReference): Print {
@@ -145,7 +162,7 @@ export function toPrint({ title, raw, authors, venue }: SourceReference): Print 
 }
 
 /** All of a printed form that a comparison looks at. */
-function moldKey({ comparable, wholeString, titleId, identifiers, locator }: Omit<Mold, 'key'>) {
+function moldKey({ comparable, wholeString, titleId, identifiers, locator }: Omit<Mold, 'key' | 'place'>) {
   const { normalized, main, genre, authors, year } = comparable;
   return [
     wholeString === null ? normalized : `"${wholeString}"`,

@@ -37,7 +37,7 @@ export function isSameLocation(a: Locator | undefined, b: Locator | undefined): 
   return abbreviates(a.source, b.source) || abbreviates(b.source, a.source);
 }
 
-function abbreviates(short: string, long: string): boolean {
+export function abbreviates(short: string, long: string): boolean {
   let from = 0;
   return [...short.slice(0, sourceLetters)].every((letter) => (from = long.indexOf(letter, from) + 1) > 0);
 }

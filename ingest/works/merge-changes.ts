@@ -11,7 +11,7 @@ import type { Decided } from './clusters.ts';
 import { type Form, FormReader, inFormOrder, type Print, toPrint, withPrints } from './forms.ts';
 import { type MergedForms, mergeForms } from './merge-forms.ts';
 import { findPairs, type Pair, toPair } from './pairs.ts';
-import { identityKeys, titleKeys } from './shared-keys.ts';
+import { identityKeys, pairKeys } from './shared-keys.ts';
 
 /** Forms that were merged before. */
 export interface KnownForms {
@@ -35,6 +35,8 @@ export interface EvidenceChange {
   /** Records with a known key replace the former ones; these must stand in `removed` as they were. */
   readonly added: Evidence;
   readonly removed: Evidence;
+  /** Known forms that are to be merged again, because the rules have changed. */
+  readonly again?: readonly KnownForm[];
 }
 
 export interface MergedChange {
@@ -53,8 +55,13 @@ export function mergeChange(
   reader = new FormReader(),
 ): MergedChange {
   const { forms, gone, touched } = changeForms(change, known, reader);
-  const replaced = new Set([...touched, ...known.withIdentity(changedPairs)]);
-  if (known.isEmpty !== true) addConnected(replaced, forms, known, decided);
+  const { again = [] } = change;
+  const replaced = new Set([
+    ...touched,
+    ...again.map(({ component }) => component),
+    ...known.withIdentity(changedPairs),
+  ]);
+  if (known.isEmpty !== true) addConnected(replaced, [...forms, ...again.map(({ form }) => form)], known, decided);
   const changed = new Set([...gone, ...forms.map(({ key }) => key)]);
   const others = known.ofComponents([...replaced]).filter(({ key }) => !changed.has(key));
   const all = [...others, ...forms].sort(inFormOrder);
@@ -98,7 +105,7 @@ function addConnected(components: Set<number>, forms: readonly Form[], known: Kn
     const part = forms.slice(start, start + formsAtOnce);
     for (const component of known.withIdentity(part.flatMap((form) => keysMeant(form, decided))))
       components.add(component);
-    const byTitle = known.withTitles(part.map((form) => titleKeys(form).asks));
+    const byTitle = known.withTitles(part.map((form) => pairKeys(form).asks));
     for (const [at, form] of part.entries()) {
       for (const { component, form: other } of byTitle[at]!)
         if (!components.has(component) && toPair(form, other) !== null) components.add(component);

@@ -17,7 +17,7 @@ import { compareDescriptions } from './compare.ts';
 import type { Form } from './forms.ts';
 import { findPairs, type Pair } from './pairs.ts';
 import { titleId } from './paper-id.ts';
-import { arePartsOfBook, areSeparatePieces } from './separate-pieces.ts';
+import { areParts, areSeparatePieces } from './separate-pieces.ts';
 import { toWork, type Work } from './work.ts';
 
 export interface MergedForms {
@@ -59,11 +59,12 @@ export function mergeForms(
 
 function toWorks(groups: readonly (readonly Form[])[], decided: Decided): Work[] {
   const owners = new Map<string, readonly Form[]>();
-  // Records own their identifiers; what is only printed belongs to the first work that prints it.
-  for (const wantsRecord of [true, false]) {
+  // Records own their identifiers; what is only printed belongs to the first work that prints it, a book last.
+  const claimOf = ({ record, place }: Form) => (record !== undefined ? 0 : place?.kind === 'book' ? 2 : 1);
+  for (const claim of [0, 1, 2]) {
     for (const group of groups) {
       for (const form of group) {
-        if ((form.record !== undefined) !== wantsRecord) continue;
+        if (claimOf(form) !== claim) continue;
         for (const key of identifierKeys(form.identifiers)) if (!owners.has(key)) owners.set(key, group);
       }
     }
@@ -101,8 +102,7 @@ function uniteEqualIds(
 function areHeldApart(a: Work, b: Work, decided: Decided): boolean {
   return a.forms.some((one) =>
     b.forms.some(
-      (other) =>
-        areDecidedDifferent(one, other, decided) || areSeparatePieces(one, other) || arePartsOfBook(one, other),
+      (other) => areDecidedDifferent(one, other, decided) || areSeparatePieces(one, other) || areParts(one, other),
     ),
   );
 }
@@ -133,6 +133,9 @@ export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
   identifier: 1,
   stated: 1,
   location: 0.98,
+  retitled: 0.95,
+  partial: 0.9,
+  edition: 0.9,
   'same-as': 1,
   'title-id': 1,
   printed: 1,

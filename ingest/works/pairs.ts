@@ -1,17 +1,20 @@
 /** Pairs of forms that are one work by what they print, each judged by the two alone. */
+
 import { areOfOthers, compareDescriptions, mayBeOneWork } from './compare.ts';
 import { type Form, inFormOrder } from './forms.ts';
+import { isIndexEntry } from './index-entry.ts';
 import { looseRule } from './loose-references.ts';
 import { haveDifferentNumerals } from './numerals.ts';
+import { type PlaceRule, placeRule } from './place-rule.ts';
 import { type RecordRule, recordRule } from './record-rules.ts';
-import { titleKeys } from './shared-keys.ts';
+import { pairKeys } from './shared-keys.ts';
 import { isNamedIn } from './title-in-string.ts';
 
 export interface Pair {
   /** The earlier in form order. */
   readonly a: Form;
   readonly b: Form;
-  readonly rule: RecordRule | 'title-in-string';
+  readonly rule: RecordRule | PlaceRule | 'title-in-string';
   /** The surest pair has the highest; of titles inside strings, the longest. */
   readonly rank: number;
   /** How many of the two are records. */
@@ -22,6 +25,12 @@ export interface Pair {
 export function toPair(one: Form, other: Form): Pair | null {
   const [a, b] = inFormOrder(one, other) <= 0 ? [one, other] : [other, one];
   const records = Number(a.record !== undefined) + Number(b.record !== undefined);
+  const byTitle = isIndexEntry(a) || isIndexEntry(b) ? null : toTitlePair(a, b, records);
+  const rule = byTitle === null ? placeRule(a, b) : null;
+  return rule === null ? byTitle : { a, b, rule, rank: 0, records };
+}
+
+function toTitlePair(a: Form, b: Form, records: number): Pair | null {
   if (a.wholeString !== null || b.wholeString !== null) {
     const [titled, string] = a.wholeString === null ? [a, b.wholeString!] : [b, a.wholeString];
     if (titled.wholeString !== null || !isNamedIn(titled.comparable, string)) return null;
@@ -41,7 +50,7 @@ export function findPairs(forms: readonly Form[]): Pair[] {
   const having = new Map<string, Form[]>();
   const pairs: Pair[] = [];
   for (const form of forms) {
-    const { has, asks } = titleKeys(form);
+    const { has, asks } = pairKeys(form);
     const sharing = new Set<Form>();
     for (const key of asks) for (const other of having.get(key) ?? []) sharing.add(other);
     for (const other of sharing) {

@@ -3,7 +3,7 @@
  * identifiers, and every id that a part of the records would have given, are aliases.
  */
 import { hash } from 'node:crypto';
-import { type Identifiers, idSchemes, toKey } from '../../graph/model/identifiers.ts';
+import { aliasSchemes, type Identifiers, idSchemes, type Scheme, toKey } from '../../graph/model/identifiers.ts';
 import { normalizeTitle } from '../titles.ts';
 import { toSurname } from './surnames.ts';
 
@@ -38,6 +38,24 @@ export function chooseId(
     }
   }
   return fallback;
+}
+
+export function ownedOnly(identifiers: Identifiers, isOwned: (key: string) => boolean): Identifiers {
+  return Object.fromEntries(Object.entries(identifiers).filter(([scheme, value]) => isOwned(`${scheme}:${value}`)));
+}
+
+/** One identifier of each kind, chosen as the id is. */
+export function unite(
+  identified: readonly { readonly identifiers: Identifiers; readonly isPublished: boolean }[],
+): Identifiers {
+  const united: { [scheme in Scheme]?: string } = {};
+  for (const scheme of [...idSchemes, ...aliasSchemes]) {
+    if (identified.every(({ identifiers }) => identifiers[scheme] === undefined)) continue;
+    const of = (which: typeof identified) => which.flatMap(({ identifiers }) => identifiers[scheme] ?? []).sort();
+    const value = of(identified.filter(({ isPublished }) => isPublished))[0] ?? of(identified)[0];
+    if (value !== undefined) united[scheme] = value;
+  }
+  return united;
 }
 
 function smallest(values: readonly string[]): string | undefined {

@@ -5,6 +5,7 @@
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import type { Form } from './forms.ts';
 import { type TitleNumeral, titleNumerals } from './numerals.ts';
+import { placeKeys } from './place-rule.ts';
 import { sortWords } from './title-similarity.ts';
 import { rarestWords } from './word-table.ts';
 
@@ -37,6 +38,12 @@ export function ownKeys({ record, identifiers, titleId, wholeString }: Form): st
 /** Strings without a title are alike when their words are, in any order and whatever the protocol of an address. */
 export function wordsKey(wholeString: string): string {
   return `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`;
+}
+
+/** Forms that share one of these are compared. */
+export function pairKeys(form: Form): SharedKeys {
+  const [title, place] = [titleKeys(form), placeKeys(form)];
+  return { has: [...title.has, ...place.has], asks: [...title.asks, ...place.asks] };
 }
 
 /**

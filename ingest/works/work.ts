@@ -2,20 +2,15 @@
  * A work made of its forms: id, aliases, and the one row that is shown, each field from the form that knows it best. A
  * pure function of the set of forms.
  */
-import {
-  aliasSchemes,
-  type Identifiers,
-  identifierKeys,
-  idSchemes,
-  type Scheme,
-} from '../../graph/model/identifiers.ts';
-import type { Author, PaperType, ReferencesStatus, StoredPaper } from '../../graph/model/paper.ts';
-import { typeOfPrintedVenue } from '../../graph/names/printed-venue.ts';
-import { pdfSource, type SourceRecord } from '../evidence.ts';
-import { isDecorated, withoutFormatting } from '../titles.ts';
+import { aliasSchemes, identifierKeys, idSchemes, type Scheme } from '../../graph/model/identifiers.ts';
+import type { PaperType, ReferencesStatus, StoredPaper } from '../../graph/model/paper.ts';
+import { titleInNormalCase, venueInNormalCase } from '../../graph/names/normal-case.ts';
+import { listSource, pdfSource, type SourceRecord } from '../evidence.ts';
+import { withoutFormatting } from '../titles.ts';
 import type { Form } from './forms.ts';
 import { combineNotes, combinePrint } from './notes.ts';
-import { chooseId } from './paper-id.ts';
+import { chooseId, ownedOnly, unite } from './paper-id.ts';
+import { mostPrinted, stubPaper } from './stub-paper.ts';
 
 export interface Work {
   readonly paper: StoredPaper;
@@ -38,9 +33,6 @@ export function toWork(forms: readonly Form[], isOwned: (key: string) => boolean
   aliases.delete(paper.id);
   return { paper, forms, preferred, aliases: [...aliases].sort() };
 }
-
-/** The source of records that entries of bibliographies are. */
-export const listSource = 'list';
 
 const published: ReadonlySet<PaperType> = new Set(['article-journal', 'paper-conference', 'book', 'chapter', 'thesis']);
 
@@ -74,16 +66,18 @@ function fullPaper(
   const pick = <T>(value: (record: SourceRecord) => T | null): T | null =>
     own.map(value).find((found) => found !== null) ?? null;
   const cited = most(own.map(({ reportedCitationCount }) => reportedCitationCount ?? null));
+  const [venue, abstract] = [pick((record) => record.venue), pick((record) => record.abstract)];
+  const type = own.find((record) => record.type !== 'document')?.type ?? 'document';
   return {
     id: chooseId(identified, preferred.titleId),
-    title: withoutFormatting(first.title),
+    title: titleInNormalCase(withoutFormatting(first.title), abstract),
     shortNames: [...new Set(own.flatMap(({ shortNames }) => shortNames))],
     year: earliest(own.map(({ year }) => year)),
     publishedOn: earliestDate(own),
     authors: own.find(({ authors }) => authors.length > 0)?.authors ?? [],
-    venue: pick(({ venue }) => venue),
-    type: own.find(({ type }) => type !== 'document')?.type ?? 'document',
-    abstract: pick(({ abstract }) => abstract),
+    venue: venue && venueInNormalCase(venue, type === 'article-journal'),
+    type,
+    abstract,
     identifiers: unite(identified),
     url: pick(({ url }) => url),
     status: 'full',
@@ -121,56 +115,6 @@ function withPdfsCompleted(records: readonly Form[], forms: readonly Form[]): So
   });
 }
 
-function stubPaper(forms: readonly Form[], preferred: Form, isOwned: (key: string) => boolean): StoredPaper {
-  const identified = forms.map(({ identifiers }) => ({
-    identifiers: ownedOnly(identifiers, isOwned),
-    isPublished: false,
-  }));
-  const shown = (title: string) => (isIndexEntry(preferred) ? title.replace(/, DOI .*/, '') : title);
-  const printedTitles = preferred.prints.map(({ title, count }) => [shown(title), count] as const);
-  const print = preferred.locator?.print ?? {};
-  const printedVenues = forms.flatMap(({ prints }) => prints.map((print) => [print.venue, print.count] as const));
-  const venue = mostFrequent(printedVenues);
-  const authors = longestList(preferred, forms);
-  const hasLink = preferred.prints.some((print) => print.hasLink);
-  const type = venue !== null ? typeOfPrintedVenue(venue) : authors.length === 0 && hasLink ? 'webpage' : 'document';
-  return {
-    id: chooseId(identified, preferred.titleId),
-    title: withoutFormatting(mostFrequent(plainest(printedTitles)) ?? ''),
-    shortNames: [],
-    year: usualYear(forms),
-    publishedOn: null,
-    authors,
-    venue,
-    type: type === 'document' && print.volume !== undefined ? 'article-journal' : type,
-    abstract: null,
-    identifiers: unite(identified),
-    url: null,
-    status: 'stub',
-    referencesStatus: 'unknown',
-    reportedReferenceCount: null,
-    ...(Object.keys(print).length > 0 && { print }),
-  };
-}
-
-/** A database's reference without title: "Ahuja G, 2000, ADMIN SCI QUART, V45, P425". */
-function isIndexEntry({ locator, wholeString }: Form): boolean {
-  return locator !== undefined && wholeString !== null;
-}
-
-/** The form that most strings print; ties to the one with more known, then by key. */
-function mostPrinted(forms: readonly Form[]): Form {
-  const known = ({ comparable }: Form) =>
-    Number(comparable.year !== null) + Number(comparable.authors.surnames.length > 0);
-  return [...forms].sort(
-    (a, b) =>
-      Number(isIndexEntry(a)) - Number(isIndexEntry(b)) ||
-      b.strings - a.strings ||
-      known(b) - known(a) ||
-      (a.key < b.key ? -1 : 1),
-  )[0]!;
-}
-
 /** Printed identifiers of kinds that no record gives, where all strings that print one print the same. */
 function agreedOnly(printed: readonly Form[], records: readonly SourceRecord[], isOwned: (key: string) => boolean) {
   if (printed.length === 0) return [];
@@ -182,50 +126,6 @@ function agreedOnly(printed: readonly Form[], records: readonly SourceRecord[], 
     if (values.size === 1) agreed[scheme] = only!;
   }
   return [{ identifiers: agreed, isPublished: false }];
-}
-
-function ownedOnly(identifiers: Identifiers, isOwned: (key: string) => boolean): Identifiers {
-  return Object.fromEntries(Object.entries(identifiers).filter(([scheme, value]) => isOwned(`${scheme}:${value}`)));
-}
-
-/** One identifier of each kind, chosen as the id is. */
-function unite(
-  identified: readonly { readonly identifiers: Identifiers; readonly isPublished: boolean }[],
-): Identifiers {
-  const united: { [scheme in Scheme]?: string } = {};
-  for (const scheme of [...idSchemes, ...aliasSchemes]) {
-    if (identified.every(({ identifiers }) => identifiers[scheme] === undefined)) continue;
-    const of = (which: typeof identified) => which.flatMap(({ identifiers }) => identifiers[scheme] ?? []).sort();
-    const value = of(identified.filter(({ isPublished }) => isPublished))[0] ?? of(identified)[0];
-    if (value !== undefined) united[scheme] = value;
-  }
-  return united;
-}
-
-/** The year that most citing strings print, ties to the smaller; null when none prints one. */
-function usualYear(forms: readonly Form[]): number | null {
-  return mostFrequent(forms.map(({ comparable, strings }) => [comparable.year, strings] as const));
-}
-
-function longestList(preferred: Form, forms: readonly Form[]): readonly Author[] {
-  const lists = [preferred, ...forms].flatMap(({ prints }) => prints.map(({ authors }) => authors));
-  return lists.reduce((longest, list) => (list.length > longest.length ? list : longest));
-}
-
-/** Of values with how often each is printed; ties to the smaller. */
-function mostFrequent<T extends string | number>(values: readonly (readonly [T | null, number])[]): T | null {
-  if (values.length === 1) return values[0]![0];
-  const counts = new Map<T, number>();
-  for (const [value, count] of values) if (value !== null) counts.set(value, (counts.get(value) ?? 0) + count);
-  const [top] = [...counts].sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
-  return top?.[0] ?? null;
-}
-
-/** Titles that say nothing of the version ("(extended abstract)"), if any. */
-function plainest(titles: readonly (readonly [string, number])[]) {
-  if (titles.length === 1) return titles;
-  const plain = titles.filter(([title]) => !isDecorated(title));
-  return plain.length > 0 ? plain : titles;
 }
 
 function earliest(years: readonly (number | null)[]): number | null {

@@ -5,6 +5,7 @@
 import type { VersionEvidence } from '../../engine/library-view.ts';
 import type { Identifiers } from '../../model/identifiers.ts';
 import type { PrintDetails, StoredPaper } from '../../model/paper.ts';
+import { titleInNormalCase, venueInNormalCase } from '../../names/normal-case.ts';
 import { isSameVenue } from '../../names/venue-names.ts';
 import { venueTitle } from '../../names/venue-titles.ts';
 import { completed, isOwn, publishedTypes, rankedRecords, type Version } from './choose-record.ts';
@@ -24,6 +25,7 @@ const noEvidence: VersionEvidence = { records: [], references: [], listed: [] };
 
 /** @param entry of the user's bibliography, to describe in place of any other version; what it says is never changed */
 export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noEvidence, entry?: Version): StoredPaper {
+  if (entry === undefined && isFromDatabase(paper, evidence)) return asIndexed(paper, evidence);
   const records = rankedRecords(paper, evidence);
   const references = evidence.references.map(readReference);
   const isUsers = entry !== undefined || (records.length > 0 && isOwn(records[0]!));
@@ -42,16 +44,29 @@ export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noE
   const more = entry === undefined ? { ...personalFields(paper), ...version.print?.more } : (entry.print?.more ?? {});
   return {
     ...paper,
-    title,
+    title: titleInNormalCase(title, paper.abstract),
     authors: authors.length > 0 ? authors : paper.authors,
     year,
     publishedOn,
-    venue,
+    venue: venue && venueInNormalCase(venue, type === 'article-journal'),
     type,
     url,
     identifiers: identifiersOf(version, paper, records, references),
     print: Object.assign(agreedPrint(version, imprints), version.print, { properNames, more }),
   };
+}
+
+/** A cited work whose references have no title, or are a database's references to a book. */
+function isFromDatabase({ status, titleStatus, type }: StoredPaper, { references }: VersionEvidence): boolean {
+  const inParts = references.filter(({ print }) => print !== undefined);
+  if (status === 'full' || inParts.length < references.length) return false;
+  return titleStatus !== undefined || (type === 'book' && inParts.length > 0);
+}
+
+/** The merge has read these references already, and has chosen the edition that most of them cite. */
+function asIndexed(paper: StoredPaper, { references }: VersionEvidence): StoredPaper {
+  const authors = usualAuthors(references.filter(({ year }) => year === paper.year)) ?? paper.authors;
+  return { ...paper, authors, title: paper.titleStatus === 'missing' ? '' : paper.title };
 }
 
 /** Tags and notes count whichever version they were written for. */

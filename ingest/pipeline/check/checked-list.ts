@@ -2,9 +2,9 @@
 import type { PaperRecord, ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
+import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
-import { listSource } from '../../works/work.ts';
 import { itemsOfStored } from '../review/stored-items.ts';
 import type { Edit } from './finding.ts';
 

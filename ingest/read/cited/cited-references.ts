@@ -10,6 +10,8 @@ export type CitedReferenceReader = (field: string) => CitedReference[];
 
 /** Longer texts are no references, and would slow the patterns down. */
 const maxLength = 5000;
+/** Web of Science's entries for what it could not read. As works, "[Anonymous], THESIS" and the like would be much cited. */
+const namesNothing = /^\[?[Nn]o [Tt]itle [Cc]aptured|^\[Anonymous\](?:, [^,a-z]{1,20})?$/;
 
 /** A reader for one file. The papers of an export cite the same works over and over, so each text is read once. */
 export function citedReferenceReader(): CitedReferenceReader {
@@ -30,7 +32,9 @@ function layoutOf(field: string): { texts: string[]; read: (text: string) => Cit
   const pieces = field
     .split(hasLines ? '\n' : /;(?:\s|$)/)
     .map((piece) => piece.replace(/\s{2,}|\n/g, ' ').trim())
-    .filter((piece) => /\p{L}|\d\/\d/u.test(piece) && !/^\[?no title captured/i.test(piece));
+    // Scopus writes this word for a part that it lacks.
+    .map((piece) => piece.replace(/(?<=^|, )undefined(?:, |$)/g, ''))
+    .filter((piece) => /\p{L}|\d\/\d/u.test(piece) && !namesNothing.test(piece));
   if (field.includes(', ') && pieces.filter(isWosReference).length * 2 >= pieces.length)
     return { texts: pieces.map((piece) => piece.replace(/\.$/, '')), read: readWosReference };
   if (hasLines || !/\(\d{4}\)(?!\.)/.test(field)) return { texts: pieces, read: readPrintedReference };

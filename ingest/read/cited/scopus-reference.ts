@@ -18,8 +18,11 @@ const leadingName = new RegExp(
   'u',
 );
 /** Some exports name the first author alone, in full: "Aria, Massimo, The title, …". */
-const fullName =
-  /^((?:\p{Ll}{2,3} ){0,2}\p{Lu}[\p{L}'’-]+, \p{Lu}[\p{L}-]+(?: \p{Lu}[\p{L}.-]+){0,2}), (?=[^,\d(]*\p{L}{3} )/u;
+const namePart = String.raw`(?:\p{Ll}{1,3}['’ -]){0,2}\p{Lu}[\p{L}'’‐.-]*`;
+const fullName = new RegExp(
+  String.raw`^(${namePart}(?: ${namePart}){0,3}, (?!The )${namePart}(?: ${namePart}){0,4}(?: \p{Ll}{2,3})?)(?:, Jr\.?)?, (?!pp?\. |[\d-]+,|\(\d{4}\))`,
+  'u',
+);
 const yearLast = /, \((\d{4})\)$/;
 const yearInside = /^(.*?)\((\d{4})\)(?:,? (?!\(\d{4}\))(.*))?$/;
 const pagesPart = /^pp?\. (\S+?)\.?$/;
@@ -47,7 +50,7 @@ export function joinScopusPieces(pieces: readonly string[]): string[] {
     const continues: boolean = isName || (name === undefined && (isOpen || isRemark));
     references.push(continues ? `${references.pop()}; ${piece}` : piece);
     isName = name === piece;
-    isOpen = !hasYear && (name !== undefined || (continues && isOpen));
+    isOpen = !hasYear && (name !== undefined || (isYearLast && fullName.test(piece)) || (continues && isOpen));
   }
   return references;
 }

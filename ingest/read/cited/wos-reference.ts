@@ -4,18 +4,30 @@ import { type CslName, toAuthor } from '../../../graph/names/name-parts.ts';
 import { readPerson, withoutCapitals } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';
 
+/** "Ahuja, G., 2000, …" is Harvard style too: only the source in capitals, or the marked numbers, tell. */
+const withComma = /^[^,]{1,60}, [^,]{1,30}, (?:Jr\.?, )?\d{4}, (?:[^a-z,]+(?:,|$)|.*, (?:V\w*\d|[Pp]\w*\d|DOI ))/;
+/** "[王清杰 Wang Qingjie]", "[生物物理学报, Acta Biophysica Sinica]" */
+const inBrackets = /\[([^[\]]*[^\P{L}\p{Script=Latin}][^[\]]*)\]/gu;
+const numberPart =
+  /^(?:V[A-Z]{0,4}-?\d\S*|V[IVXLC]+|(?:[Pp]|ARTN |UNSP )[A-Za-z]{0,4}\d\S*|[Pp][IVXLivxl]+|Patent No.*)$/;
+const organization = / (?:bank|office|commission|fund|nations|union|service|survey|international|administration)\b/i;
+const initials = /^(?:\p{Lu}\.?[ -]?){1,3}$/u;
+
 export function isWosReference(text: string): boolean {
-  return /^(?:[^,]{1,80}, )?\d{4}, |^[^a-z(]+$|^[^,(]+, [A-Z][A-Z\d -]+(?:,|\.?$)/.test(text);
+  return /^(?:[^,]{1,80}, )?\d{4}, |^[^a-z(]+$|^[^,(]+, [A-Z][A-Z\d -]+(?:,|\.?$)/.test(text) || withComma.test(text);
 }
 
 export function readWosReference(raw: string): CitedReference {
-  const [described = '', ...dois] = raw.split(/(?:^|, )DOI /);
+  const [described = '', ...dois] = raw.replace(inBrackets, inOneScript).split(/(?:^|, )DOI /);
   const parts = described.split(/, ?/);
-  const yearAt = parts.slice(0, 3).findIndex((part) => /^\d{4}$/.test(part));
-  const author = readAuthor(parts.slice(0, yearAt < 0 ? Number(parts.length > 1) : yearAt).join(', '));
-  const [source, ...numbers] = parts.slice(yearAt < 0 ? Number(parts.length > 1) : yearAt + 1);
+  const yearAt = parts.slice(0, 4).findIndex((part) => /^\d{4}$/.test(part));
+  const nameParts = yearAt >= 0 ? yearAt : parts.length > 2 && initials.test(parts[1]!) ? 2 : Number(parts.length > 1);
+  const author = readAuthor(parts.slice(0, nameParts).join(', '));
+  const rest = parts.slice(yearAt < 0 ? nameParts : yearAt + 1);
+  const numbers = rest.filter((part) => numberPart.test(part));
+  const source = rest.slice(0, numbers.length === 0 ? undefined : rest.indexOf(numbers[0]!)).join(', ');
   const find = (pattern: RegExp) => numbers.map((part) => pattern.exec(part)?.[1]).find(Boolean);
-  const volume = find(/^V([A-Z]?-?\d\S*|[IVXLC]+)$/);
+  const volume = find(/^V([A-Z]{0,4}-?\d\S*|[IVXLC]+)$/);
   const pages = find(/^(?:[Pp]|ARTN |UNSP )([A-Za-z]{0,4}\d\S*)$/);
   return {
     raw,
@@ -28,6 +40,12 @@ export function readWosReference(raw: string): CitedReference {
   };
 }
 
+/** Of a name in two scripts, the Latin one, which other references and records have too. */
+function inOneScript(_: string, both: string): string {
+  const latin = both.split(/[^\P{L}\p{Script=Latin}]+/u).map((part) => part.replace(/^[\s,.]+|[\s,]+$/g, ''));
+  return latin.reduce((a, b) => (b.length > a.length ? b : a)) || both;
+}
+
 /** The first DOI or arXiv id of a text. */
 export function identifierIn(text: string): Identifiers {
   const [, scheme, value] = /^(doi|arxiv):(.+)$/.exec(text && (parseIdentifier(text) ?? '')) ?? [];
@@ -36,6 +54,7 @@ export function identifierIn(text: string): Identifiers {
 
 /** The surname comes first, also before a full given name: "Sable Charles E". */
 function readAuthor(written: string): CslName | null {
+  if (organization.test(written)) return { literal: written.replace(/^\*/, '') };
   const person = readPerson(written);
   if (person?.family === undefined || written.includes(',')) return person;
   const [, family, given] =

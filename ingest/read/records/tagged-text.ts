@@ -61,6 +61,8 @@ export const medline: TextFormat = {
     fields(tags) {
       const doi = ['AID', 'LID'].flatMap((tag) => tags.get(tag) ?? []).find((id) => id.endsWith('[doi]'));
       const type = !tags.has('BTI') ? 'Journal Article' : tags.has('TI') ? 'Book Chapter' : 'Book';
+      // A work without an English title has its own in TT.
+      if (/^\[not available\]/i.test(tags.get('TI')?.[0] ?? '') && tags.has('TT')) tags.set('TI', tags.get('TT')!);
       return { ...pickFields(medlineTags, (tag) => tags.get(tag)), type, ...(doi && { doi }) };
     },
   }),

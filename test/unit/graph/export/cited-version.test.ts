@@ -122,6 +122,6 @@ it('does not export a whole reference as its title', () => {
   const untitled = reference('x', 1, { raw, title: null, year: 2010, venue: 'TIDE DATABASE' });
   expect(stubOf(raw, 2010, { ...untitled, authors: [{ name: 'A. Berg' }] })).toMatchObject({
     title: '',
-    venue: 'TIDE DATABASE',
+    venue: 'Tide Database',
   });
 });

@@ -44,6 +44,35 @@ describe('cited references are read', () => {
     ]);
   });
 
+  it.each([
+    ['Holm, E., 2001, COAST LETT, V12, P45', 'E. Holm', 'COAST LETT'],
+    ['Holm, Eva, 2001, Coastal Letters, V12, P45', 'Eva Holm', 'Coastal Letters'],
+    ['[王清杰 Wang Qingjie], 2001, [海岸快报, Coastal Letters], V12, P45', 'Qingjie Wang', 'Coastal Letters'],
+    ['Holm E., 2001, Salt, ice, and peat, P45', 'E. Holm', 'Salt, ice, and peat'],
+    ['Holm E., 2001, P45', 'E. Holm', null],
+  ])("from Web of Science's %s", async (text, author, venue) => {
+    const { entries } = await readFileOf(
+      'export',
+      `PT J\nTI Tidal mixing\nPY 2019\nCR ${text}\n   [Anonymous], THESIS\nER`,
+    );
+    expect(entries[0].references).toMatchObject([{ authors: [author], title: null, year: 2001 }]);
+    expect(entries[0].references[0].venue ?? null).toBe(venue);
+  });
+
+  it('from Scopus with the first author in full', async () => {
+    const references = [
+      'Costa Lima, Ana, Salt wedges, Estuary Research, 3, 1, pp. 1-9, (2019)',
+      'undefined',
+      'Holm, Eva M., CO2 uptake; [Absorption de CO2], Mud Letters, 4, pp. 77-80, (2020)',
+      'van der Berg, J. Anna, 3D maps of reefs, (2021)',
+    ];
+    expect((await readFileOf('export', scopusTable(references.join('; ')))).entries[0].references).toMatchObject([
+      { authors: ['Ana Costa Lima'], title: 'Salt wedges' },
+      { authors: ['Eva M. Holm'], title: expect.stringMatching(/^CO2 uptake/), year: 2020 },
+      { authors: ['J. Anna van der Berg'], title: '3D maps of reefs' },
+    ]);
+  });
+
   it("from Lens's ids, as far as the file has their rows", async () => {
     const { entries, warnings } = await readFileOf(
       'a.csv',
@@ -61,6 +90,7 @@ describe('a reference without title', () => {
     `PT J\nTI Tidal mixing\nPY 2019\nDI 10.4321/citing\nCR ${references.join('\n   ')}\nER\n`;
   const peat = record('Salt, ice and peat', '10.4321/peat');
   const reference = 'VANECK NJ, 2001, COAST LETT, V12, P45';
+  const shown = 'Vaneck 2001, Coast Lett 12';
 
   /** Ingests the files one after the other. @returns the titles that the citing paper cites */
   async function citedTitles(texts: string[], names = ['a', 'b']) {
@@ -99,9 +129,7 @@ describe('a reference without title', () => {
   });
 
   it('stays apart when two records begin on its page', async () => {
-    expect(await citedTitles([peat + record('A note on eels', '10.4321/eels') + citing(reference)])).toEqual([
-      reference,
-    ]);
+    expect(await citedTitles([peat + record('A note on eels', '10.4321/eels') + citing(reference)])).toEqual([shown]);
   });
 
   it('is one work in all its spellings', async () => {
@@ -116,7 +144,7 @@ describe('a reference without title', () => {
 
   it('goes when the export no longer has it', async () => {
     expect(await citedTitles([citing(reference, 'Burt RS, 1992, HOLES'), citing(reference)], ['a', 'a'])).toEqual([
-      reference,
+      shown,
     ]);
   });
 });
