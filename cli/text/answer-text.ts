@@ -21,6 +21,7 @@ import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
 import { summaryInWords } from '../../graph/model/summary.ts';
 import { comparisonInWords } from './answers/compare.ts';
+import { mostCitedInWords } from './answers/most-cited.ts';
 import { withOpening } from './answers/opening.ts';
 import { mainPathInWords, pathsInWords } from './answers/path.ts';
 import { planInWords } from './answers/plan.ts';
@@ -75,6 +76,7 @@ export const namedTexts: Texts<QuestionAnswers> = {
   },
   prerequisites: (answer, { evidence = false }) => prerequisitesInWords(answer, evidence),
   plan: planInWords,
+  'most-cited': mostCitedInWords,
   path: pathsInWords,
   'main-path': mainPathInWords,
   story: (answer) => withOpening(answer, storyInWords(answer)),

@@ -12,6 +12,7 @@ export const fieldDefaults = { limit: 300 } as const;
 export const prerequisitesDefaults = { limit: 12, relatedLimit: 10 } as const;
 export const similarDefaults = { limit: 20 } as const;
 export const authorsDefaults = { limit: 10 } as const;
+export const mostCitedDefaults = { limit: 20, sort: 'citations' } as const;
 export const pathsDefaults = { limit: 5 } as const;
 /** Papers in each part of a comparison. */
 export const compareDefaults = { limit: 6 } as const;

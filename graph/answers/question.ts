@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
+import { workType } from './most-cited.ts';
 import { maxIncluded, paperLimit, steps, studyTime, years } from './parameters.ts';
 import { type Subject, subject } from './study.ts';
 
@@ -33,6 +34,12 @@ export const question = z
       ask: z.enum(['path', 'compare']),
       of: subject.describe('Of a path the older end'),
       and: subject,
+    }),
+    z.strictObject({
+      ask: z.literal('most-cited'),
+      of: subject.exactOptional(),
+      type: workType.exactOptional(),
+      ...narrowing,
     }),
     z.strictObject({ ask: z.literal('story'), of: subject }),
     z.strictObject({ ask: z.literal('subjects'), of: subject.exactOptional() }),

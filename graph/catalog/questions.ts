@@ -15,16 +15,7 @@ import {
 import { clusters } from '../answers/clusters.ts';
 import { authors, comparison, systems } from '../answers/comparison.ts';
 import { lineage, stemma } from '../answers/lineage.ts';
-import {
-  maxIncluded,
-  paperIds,
-  paperLimit,
-  steps,
-  studyTime,
-  subjectName,
-  wholeNumber,
-  years,
-} from '../answers/parameters.ts';
+import { maxIncluded, paperIds, steps, studyTime, subjectName, wholeNumber, years } from '../answers/parameters.ts';
 import { mainPath, paths } from '../answers/paths.ts';
 import { prerequisites, similar } from '../answers/reading.ts';
 import { story } from '../answers/story.ts';
@@ -35,8 +26,9 @@ import { searchPathMethods } from '../lineage/main-path/search-path-count.ts';
 import type { LineageDirection } from '../model/citation.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion, type QuestionDefinition } from './definition.ts';
+import { mostCitedQuestion } from './most-cited.ts';
+import { limit, yearsInOrder } from './parameters.ts';
 
-const limit = (usual: number, what = 'Papers') => paperLimit.default(usual).describe(`${what} at most`);
 const stubs = z.boolean().default(false).describe('Include papers that are known only from citations');
 
 const walk = {
@@ -51,10 +43,6 @@ const walk = {
     .describe('Citations to follow, or "all"'),
   ...years,
 };
-
-function yearsInOrder({ from = 0, to = 9999 }: { from?: number; to?: number }) {
-  return from <= to ? null : { parameter: 'from', message: 'must not be after `to`' };
-}
 
 function sayWalk({ direction, depth, ...rest }: { direction: LineageDirection; depth: number | 'all' }, of: Subject) {
   return sayQuestion({ ...rest, ask: direction, of, ...(depth === 'all' ? {} : { depth }) });
@@ -132,6 +120,7 @@ const definitions = {
       ],
     },
   }),
+  'most-cited': mostCitedQuestion,
   path: defineQuestion({
     summary: 'How one paper led to another, and what each step took from the one before',
     parameters: {

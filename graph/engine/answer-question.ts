@@ -2,6 +2,7 @@
 import type { ClustersAnswer } from '../answers/clusters.ts';
 import type { AuthorsAnswer, Comparison, SystemsAnswer } from '../answers/comparison.ts';
 import type { Lineage } from '../answers/lineage.ts';
+import type { MostCitedAnswer } from '../answers/most-cited.ts';
 import type { Paper, PaperDetails } from '../answers/paper.ts';
 import type { PathsAnswer } from '../answers/paths.ts';
 import type { Question, QuestionOf } from '../answers/question.ts';
@@ -22,6 +23,7 @@ export interface Answers {
   similar: SimilarAnswer;
   systems: SystemsAnswer;
   authors: AuthorsAnswer;
+  'most-cited': MostCitedAnswer;
   plan: Plan;
   compare: Comparison;
   path: PathsAnswer;
@@ -73,6 +75,10 @@ const functions: { readonly [A in Question['ask']]: Handler<A> } = {
     if (papers.length === 0) return { of, items: [], completeness: { papersWithReferences: 0, papers: 0 } };
     // A section is its papers; those of a topic would follow from its name again.
     return { ...(await engine.authors({ of: { ...of, kind: 'section', papers }, ...limit }, signal)), of };
+  },
+  'most-cited': async (engine, { ask: _, by, list, ...query }, signal) => {
+    const only = by === undefined && list === undefined ? {} : { only: [...(await onlyPapers(engine, { by, list }))] };
+    return engine.mostCited({ ...query, ...only }, signal);
   },
   plan: (engine, { ask: _, ...question }, signal) => engine.plan(question, signal),
   compare: (engine, { of, and }, signal) => engine.compare({ of, and }, signal),

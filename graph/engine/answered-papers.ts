@@ -18,6 +18,7 @@ const named: { readonly [A in keyof Answers]: (answer: Answers[A]) => readonly s
   similar: ({ root, papers }) => [root.id, ...idsIn(papers)],
   systems,
   authors: ({ items }) => items.flatMap(({ papers }) => idsOf(papers)),
+  'most-cited': ({ items }) => idsIn(items),
   plan: ({ stages }) => stages.flatMap(({ papers }) => idsIn(papers)),
   path: ({ paths }) => paths.flat(),
   compare: ({ papers, common, restsOnlyFirst, restsOnlySecond, buildOnBoth, onlyFirst, onlySecond }) =>

@@ -6,6 +6,7 @@ import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
 import type { AuthorsAnswer, Comparison, SystemsAnswer } from '../answers/comparison.ts';
 import type { FieldAnswer, FieldQuery, Lineage, LineageQuery, StemmaAnswer } from '../answers/lineage.ts';
 import type { ComparedLists, ListAnswer } from '../answers/list.ts';
+import type { MostCitedAnswer, MostCitedQuery } from '../answers/most-cited.ts';
 import type { Neighbour, Paper, PaperDetails, Statement, Subgraph } from '../answers/paper.ts';
 import type { MainPathAnswer, MainPathQuery, PathsAnswer, PathsQuery } from '../answers/paths.ts';
 import type { PrerequisitesAnswer, PrerequisitesQuery, SimilarAnswer } from '../answers/reading.ts';
@@ -114,6 +115,8 @@ export interface Engine {
   systems(of: Subject, signal?: AbortSignal): Promise<SystemsAnswer>;
   /** Who shaped it. */
   authors(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<AuthorsAnswer>;
+  /** The works that the papers of the graph, or of a subject, cite most. */
+  mostCited(query?: Partial<MostCitedQuery>, signal?: AbortSignal): Promise<MostCitedAnswer>;
   /** Papers like one, or like those of a topic. */
   similar(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<SimilarAnswer>;
   /** How one paper led to another. */

@@ -8,6 +8,7 @@ import {
   fieldDefaults,
   lineageDefaults,
   mainPathDefaults,
+  mostCitedDefaults,
   pathsDefaults,
   prerequisitesDefaults,
   similarDefaults,
@@ -41,6 +42,7 @@ import { fieldOf } from './queries/field.ts';
 import { lineageOf } from './queries/lineage.ts';
 import { listWithEntries } from './queries/lists.ts';
 import { mainPathOf } from './queries/main-path.ts';
+import { mostCitedOf } from './queries/most-cited.ts';
 import { neighboursOf } from './queries/neighbours.ts';
 import { openingOf } from './queries/opening.ts';
 import { paperDetails } from './queries/paper.ts';
@@ -174,6 +176,12 @@ export function openEngine({
       holder.consistently(
         aroundNeed(store, [query.of], ['items']),
         (loaded) => authorsOf(store, loaded, { ...authorsDefaults, ...query }),
+        signal,
+      ),
+    mostCited: (query = {}, signal) =>
+      holder.consistently(
+        query.of === undefined ? { whole: wholeGraphOnly.mostCited } : aroundNeed(store, [query.of], ['items']),
+        (loaded) => mostCitedOf(store, loaded, { ...mostCitedDefaults, ...query }),
         signal,
       ),
     similar: (query, signal) =>

@@ -78,3 +78,17 @@ export function updateInWords({ since, checked, unchecked, gained, newPapers }: 
 function counted(number: number, noun: string): string {
   return `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 }
+
+/** Says whose references a ranking of works has counted. */
+export function countedAmong({
+  of,
+  counted,
+}: {
+  readonly of?: { readonly text: string; readonly kind: string };
+  readonly counted: number | null;
+}): string {
+  if (of === undefined || counted === null) return 'Counted in the references of all papers of this graph.';
+  const papers = `${counted.toLocaleString('en')} ${counted === 1 ? 'paper' : 'papers'}`;
+  if (of.kind === 'topic') return `Counted in the references of ${papers} on ${of.text}.`;
+  return `Counted in the references of ${papers}${of.kind === 'section' ? ` of ${of.text}` : `: ${of.text} and those that cite it`}.`;
+}

@@ -14,6 +14,8 @@ export interface Rule {
   readonly kinds?: readonly SubjectKind[];
   /** The subject of a pattern without a name: "AP" and "CP" are words of the CAP theorem. */
   readonly of?: string;
+  /** What the name must look like. */
+  readonly shape?: RegExp;
 }
 
 /** Any row of question words: "which papers have", "what did people". */
@@ -41,7 +43,32 @@ function noun(group: string): string[] {
   ];
 }
 
+/** The same question about the whole graph, and about a subject. */
+function ranked(start: string, more: Partial<Rule> = {}): Rule[] {
+  return rules('most-cited', [start, `${start} that? aux* about|under OF`], more);
+}
+
+const ofSets = { kinds: ['topic', 'section', 'author'] } as const;
+
 export const grammar: readonly Rule[] = [
+  // The most cited works.
+  ...ranked('Q* mostCited works?'),
+  ...ranked('Q* works that? aux* mostCited'),
+  ...ranked('Q* landmark works', ofSets),
+  ...ranked('Q* classics', ofSets),
+  ...ranked('Q* books aux|i|reads|mostCited*', { implies: { type: 'book' } }),
+  ...ranked('Q* reviews aux|i|reads|mostCited*', { implies: { type: 'review' } }),
+  ...rules(
+    'most-cited',
+    [
+      'Q* works about OF that? aux* mostCited',
+      'Q* OF possessive? mostCited|landmark works',
+      'Q* mostCited OF works',
+      'what|which works? aux* works about OF cites most',
+    ],
+    ofSets,
+  ),
+
   // Two names.
   ...rules('compare', [
     'compares OF and|with|to|versus AND',
@@ -258,6 +285,9 @@ export const grammar: readonly Rule[] = [
     'where|how aux* i* finds OF',
     'what things? aux OF about',
   ]),
+  // How people do something is the subject of the papers on it.
+  ...rules('paper', ['how aux people|authors OF'], { kinds: ['topic'], shape: /\S \S/ }),
+  ...rules('paper', ['how aux OF'], { kinds: ['topic'], shape: /^\w{4,}(?:ists|icians|ians|eers) \S+ \S/i }),
   // One word that titles have is a topic here.
   ...rules('paper', ['what aux OF', 'what aux OF says', 'explains i? OF'], { kinds: ['topic'] }),
 ];

@@ -63,7 +63,8 @@ const rows: readonly Row[] = [
   },
 
   {
-    words: '(?:most )?(?:recent|latest|newest)(?= (?:papers|works?|articles|publications|results|research)(?: |$))',
+    words:
+      '(?:most )?(?:recent|latest|newest|new|current)(?= (?:papers|works?|articles|publications|results|research)(?: |$))',
     read: (_, { thisYear }) => ({ from: thisYear - 10 }),
   },
 
@@ -83,6 +84,11 @@ const rows: readonly Row[] = [
   },
   { words: `(?:the )?top ?${number}(?= ${papers}| |$)`, read: ([a]) => ({ limit: toNumber(a!) }) },
   { words: `(?:the )?(?:first|best) (\\d{1,4}|${numberWords.join('|')})`, read: ([a]) => ({ limit: toNumber(a!) }) },
+  {
+    // These words stay, because they may be what is asked.
+    words: `(?:the )?(\\d{1,3}|${numberWords.slice(1).join('|')}|fifteen|twenty)(?= (?:most cited|key|seminal|classic) )`,
+    read: ([a]) => ({ limit: toNumber(a!) }),
+  },
   {
     words: `(?:the )?(\\d{1,3}|${numberWords.slice(1).join('|')}) ${weighty}`,
     read: ([a]) => ({ limit: toNumber(a!) }),

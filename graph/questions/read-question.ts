@@ -25,7 +25,13 @@ export function readQuestion(text: string, { thisYear }: ReadOptions): readonly 
     { words, qualifiers: {} },
     takeQualifiers(words, thisYear, { by: false, include: true }),
   ];
-  return distinct(distinct(divided).flatMap((each) => readingsOf(withoutWrapping(each.words), each.qualifiers)));
+  // "… are the most cited" closes other questions without changing them, and is a question too.
+  const ranking = takeQualifiers(withoutWrapping(typed, 'opening'), thisYear, { by: true });
+  const rankings = typed.at(-1)!.folded.endsWith('cited') ? readingsOf(ranking.words, ranking.qualifiers) : [];
+  return distinct([
+    ...rankings.filter(({ ask }) => ask === 'most-cited'),
+    ...distinct(divided).flatMap((each) => readingsOf(withoutWrapping(each.words), each.qualifiers)),
+  ]);
 }
 
 function distinct<T>(all: readonly T[]): T[] {
@@ -38,7 +44,7 @@ function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
   const fits = (rule: Rule) =>
     matchPattern(rule.pattern, sentence).flatMap(({ OF, AND, BY }) => {
       const [of, and, by] = [rule.of ?? name(OF), name(AND), name(BY)];
-      if (of === '' || and === '' || by === '') return [];
+      if (of === '' || and === '' || by === '' || rule.shape?.test(of ?? '') === false) return [];
       return [
         {
           ask: personalAsk(rule.ask, qualifiers),

@@ -13,6 +13,7 @@ export interface Qualifiers {
   readonly by?: string;
   /** A reading list's name as typed; empty for "my list". */
   readonly list?: string;
+  readonly type?: 'book' | 'review';
   readonly weeks?: number;
   readonly hours?: number;
   /** Names of papers that the reader knows, as typed. */
@@ -44,6 +45,7 @@ export const qualifiersOf: Readonly<Record<Ask, readonly (keyof Qualifiers)[]>> 
   prerequisites: narrowing,
   authors: narrowing,
   paper: narrowing,
+  'most-cited': ['type', ...narrowing],
   plan: ['weeks', 'hours', 'known', 'include'],
   path: [],
   compare: [],

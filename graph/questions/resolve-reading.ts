@@ -33,7 +33,10 @@ export function isAllGrammar(name: string): boolean {
 /** All questions that the reading can be, with what its names mean; none if a name means nothing that fits. */
 export async function questionsOf(reading: Reading, lookup: Lookup, names: Names, isName = false): Promise<Weighed[]> {
   const { ask, qualifiers } = reading;
-  if (reading.of === undefined) return ask === 'subjects' ? [{ question: { ask }, weight: 0 }] : [];
+  if (reading.of === undefined) {
+    if (ask !== 'subjects' && ask !== 'most-cited') return [];
+    return (await qualified(qualifiers, lookup, names)).map((more) => ({ question: { ask, ...more }, weight: 0 }));
+  }
   // "Papers by Lampart" can only mean an author, so nobody else is taken for a misspelt one.
   const isAuthor = reading.kinds?.join() === 'author';
   const of = isAuthor ? ((await names.author(reading.of)) ?? reading.of) : reading.of;
@@ -76,7 +79,7 @@ async function meaningsOf(
 }
 
 /** Of a name that is a paper's and a topic's, these questions mean the topic. */
-const asksOfTopics: readonly Ask[] = ['plan', 'authors', 'subjects', 'story'];
+const asksOfTopics: readonly Ask[] = ['plan', 'authors', 'subjects', 'story', 'most-cited'];
 
 function isUsual(ask: Ask, { kind }: Subject): boolean {
   return (kind === 'paper') !== asksOfTopics.includes(ask);

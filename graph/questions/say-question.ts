@@ -20,6 +20,11 @@ export function sayQuestion(question: Question): string {
       return question.of === undefined
         ? 'Which clusters are there?'
         : `Which clusters are there in ${name(question.of)}?`;
+    case 'most-cited': {
+      const { of, type = 'work' } = question;
+      const within = of === undefined ? '' : ` ${of.kind === 'author' ? 'of' : 'on'} ${name(of)}`;
+      return `What are the most cited ${type}s${within}${narrowing(question)}?`;
+    }
     case 'paper':
       return `${aboutPapers(question.of)}${narrowing(question)}?`;
     default:

@@ -141,8 +141,18 @@ export const vocabulary = {
   summary: `summary, tl dr, tldr, bibtex, summaries, abstract, gist, detail~, main? idea~/point~/contribution~/message~, information~, info~, overview, title,
     date, year, pdf, link, doi, explanation, definition, meaning, content, description`,
 
+  // Rankings.
+  mostCited: `most/top/highly/best frequently/often/highly/widely? cited/referenced, cited/referenced the? most often/frequently?,
+    with/have/has/get/got the? most citations`,
+  most: 'the? most often/frequently?',
+  landmark: 'key, seminal, classic, classical, landmark, canonical',
+  classics: 'classics, landmarks',
+  works: 'paper~, work~, article~, publication~, literature, reading~, reference~, source~, study, studies, document~',
+  books: 'standard/introductory/graduate? book~/textbook~/text_book~/monograph~',
+  reviews: 'literature/systematic? review~/survey~ paper~/article~?',
+
   /** Not asked about, and no name of a person either. */
-  sorts: 'survey~, tutorial~, review~, book~, textbook~, talk~, video~, slide~, blog~, lecture~',
+  sorts: 'tutorial~, talk~, video~, slide~, blog~, lecture~',
 
   // Two papers.
   compares: 'compare~, contrast~, confront~',

@@ -17,7 +17,7 @@ const isOpening = phrasesOf(`
 
 const isClosing = phrasesOf(`
   please, pls, plz, thanks, thanks/thank_you very_much? in_advance?, thx, ty, cheers, merci, danke, for me, if possible, exactly, anyway, right, ok,
-  in/of this/the/your graph/field/collection/data/database, in short, briefly, shortly, at all, so far, up_to/until/till now, to date,
+  in/of this/the/your graph/field/collection/data/database, here, in short, briefly, shortly, at all, so far, up_to/until/till now, to date,
   and why, or so/something, do you know, can you tell me?, i wonder,
   that? are/is the? most? cited/important/influential/popular/relevant/famous/best`);
 
@@ -27,11 +27,11 @@ const isContinuation = phrasesOf('about, to, on, up, into, started, me, us');
 const longest = 9;
 
 /** The question itself; a text of nothing but such words stays as it is. */
-export function withoutWrapping(words: readonly Word[]): readonly Word[] {
+export function withoutWrapping(words: readonly Word[], only?: 'opening'): readonly Word[] {
   let rest = words;
   for (;;) {
     const start = openingOf(rest);
-    const end = rest.length - closingOf(rest);
+    const end = rest.length - (only === 'opening' ? 0 : closingOf(rest));
     if (start >= end || (start === 0 && end === rest.length)) return rest;
     rest = rest.slice(start, end);
   }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { clusters } from '../../graph/answers/clusters.ts';
 import { authors, comparison, systems } from '../../graph/answers/comparison.ts';
 import { lineage } from '../../graph/answers/lineage.ts';
+import { mostCited } from '../../graph/answers/most-cited.ts';
 import { opening, paperDetails, paperPage } from '../../graph/answers/paper.ts';
 import { paths } from '../../graph/answers/paths.ts';
 import { question } from '../../graph/answers/question.ts';
@@ -31,6 +32,7 @@ const answer = z
     clusters,
     comparison,
     lineage,
+    mostCited,
     paperDetails,
     paperPage.extend({ opening }),
     paths,

@@ -17,6 +17,7 @@ const inputs = {
   tree: { of: 'Raft', direction: 'ancestors', depth: 'all', limit: 600 },
   prerequisites: { of: 'Raft', limit: 4, related: 2 },
   plan: { of: 'Raft', weeks: 2, hours: 4.5 },
+  'most-cited': { of: 'consensus', limit: 4, sort: 'year' },
   path: { from: 'Paxos', to: 'Raft', limit: 2 },
   'main-path': { from: 'Paxos', to: 'Raft', routes: 2, weights: 'splc' },
   story: { of: 'Paxos', limit: 5 },

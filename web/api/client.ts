@@ -2,6 +2,7 @@
 import type { Comparison, SystemsAnswer } from '../../graph/answers/comparison.ts';
 import type { FieldAnswer, StemmaAnswer } from '../../graph/answers/lineage.ts';
 import type { ComparedLists } from '../../graph/answers/list.ts';
+import type { MostCitedAnswer, MostCitedQuery } from '../../graph/answers/most-cited.ts';
 import type { Neighbour, Subgraph } from '../../graph/answers/paper.ts';
 import type { PathsAnswer } from '../../graph/answers/paths.ts';
 import type { Question as AskedQuestion } from '../../graph/answers/question.ts';
@@ -27,6 +28,8 @@ export type {
   Entry,
   FieldAnswer,
   ListSummary,
+  MostCitedAnswer,
+  MostCitedQuery,
   Neighbour,
   Paper,
   PaperDetails,
@@ -111,6 +114,11 @@ export interface Api extends PapersReadApi {
   paths(from: string, to: string, limit: number, signal?: AbortSignal): Promise<PathsAnswer>;
   /** @param of a name, or the number of a cluster */
   story(of: string | number, signal?: AbortSignal): Promise<Story>;
+  /** @param query.of a name; empty for the whole graph */
+  mostCited(
+    query: Omit<MostCitedQuery, 'of' | 'only'> & { readonly of: string },
+    signal?: AbortSignal,
+  ): Promise<MostCitedAnswer>;
   /** @param limit papers in each part of the answer */
   compare(of: string, and: string, limit: number, signal?: AbortSignal): Promise<Comparison>;
   /** The text of a BibTeX file. */
@@ -211,6 +219,12 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
         signal,
       ),
     story: (of, signal) => get('/api/story', [[typeof of === 'number' ? 'cluster' : 'of', of]], signal),
+    mostCited: (query, signal) =>
+      get(
+        '/api/most-cited',
+        Object.entries(query).filter(([, value]) => value !== ''),
+        signal,
+      ),
     ...papersReadApi(send),
     bibtex: async (ids, signal) => (await post('/api/export', { ids, format: 'bibtex' }, signal)).text(),
   };

@@ -20,7 +20,7 @@ export interface FieldOptions {
 
 export async function listPicture(
   api: Api,
-  { groups, cluster, systems, system, about }: PaperGroups,
+  { groups, cluster, systems, system, about }: Pick<PaperGroups, 'groups' | 'cluster' | 'systems' | 'system' | 'about'>,
   { drawn, withMore, isHighlighted }: FieldOptions,
   abort: AbortSignal,
 ): Promise<Answer> {

@@ -2,7 +2,16 @@
 
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { summaryInWords } from '../../graph/model/summary.ts';
-import type { Answered, Api, Cluster, ComparedLists, ListWithEntries, Paper, SystemsAnswer } from '../api/client.ts';
+import type {
+  Answered,
+  Api,
+  Cluster,
+  ComparedLists,
+  ListWithEntries,
+  MostCitedAnswer,
+  Paper,
+  SystemsAnswer,
+} from '../api/client.ts';
 import type { Answer } from '../state/answer.ts';
 import { clusterName } from '../state/belonging.ts';
 import { mostPapers } from './field.ts';
@@ -129,6 +138,10 @@ function answerGroups({ question, said, answer }: Answered): PaperGroups {
     return { ...named, groups };
   }
   if ('system' in answer) return { ...named, groups: [], systems: answer.items, system: answer.system };
+  if ('counted' in answer) {
+    const papers = answer.items.map(({ paper, citedBy }) => ({ paper, says: `Cited by ${citedBy}` }));
+    return { ...named, groups: [{ title: null, papers }] };
+  }
   if ('items' in answer) return { ...named, ...itemGroups(answer.items) };
   if ('papers' in answer) {
     const papers = answer.papers.map((each) => ('paper' in each ? each.paper : each));
@@ -137,7 +150,10 @@ function answerGroups({ question, said, answer }: Answered): PaperGroups {
   return { ...named, groups: [group([answer])] };
 }
 
-type Items = Exclude<Extract<Answered['answer'], { readonly items: unknown }>, SystemsAnswer>['items'];
+type Items = Exclude<
+  Extract<Answered['answer'], { readonly items: unknown }>,
+  SystemsAnswer | MostCitedAnswer
+>['items'];
 
 /** Papers, or authors with their papers. */
 function itemGroups(items: Items): Pick<PaperGroups, 'groups'> {

@@ -7,6 +7,7 @@ import { Stage } from '../map/stage.tsx';
 import { compareKind } from '../questions/compare.ts';
 import { fieldKind } from '../questions/field.ts';
 import { listKind } from '../questions/list.ts';
+import { mostCitedKind } from '../questions/most-cited.ts';
 import { pathKind } from '../questions/path.ts';
 import { planKind } from '../questions/plan.ts';
 import { stemmaKind } from '../questions/stemma.ts';
@@ -31,6 +32,7 @@ export const views: readonly View[] = [
   viewLater(pathKind, () => import('./path/parts.ts')),
   viewLater(compareKind, () => import('./compare/parts.ts')),
   viewLater(storyKind, () => import('./story/parts.ts')),
+  viewLater(mostCitedKind, () => import('./most-cited/parts.ts')),
   view(listKind, { Panel: ListPanel, Picture: Stage }),
   view(fieldKind, { Panel: FieldPanel, Picture: Stage }),
 ];

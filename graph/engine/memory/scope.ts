@@ -39,6 +39,7 @@ export function refusal(why: string, size: Size, maxCitations: number): StemmaEr
 /** Why some questions are never answered from a scope. */
 export const wholeGraphOnly = {
   field: 'The field shows the papers that are most cited in the whole graph.',
+  mostCited: 'The most cited works are counted in the whole graph; name a topic or paper to have its own.',
   subjects: 'A topic is found by the words of all titles.',
   readingOrder: 'A reading order follows chains through the whole graph.',
   clusters: 'Clusters divide the whole graph.',

@@ -4,8 +4,8 @@
  */
 import type { Ask } from '../reading.ts';
 
-/** `other` asks for something that Stemma does not do. */
-export type Intent = Ask | 'other';
+/** `other` asks for something that Stemma does not do. Only the grammar reads `most-cited`. */
+export type Intent = Exclude<Ask, 'most-cited'> | 'other';
 
 const things =
   'papers?|works?|research|studies|results|ideas|reading|literature|methods|techniques|models|ones|stuff|things|articles';

@@ -3,11 +3,12 @@
  * `examples.json` (model-written) when first needed; to teach a phrasing, add an example. X stands for a name, L for a reading list.
  */
 import { fold } from '../../model/folding.ts';
+import type { Ask } from '../reading.ts';
 import { wordsOf } from '../sentence.ts';
 import { cuesIn, type Intent } from './cue-phrases.ts';
 
 export interface Scored {
-  readonly intent: Intent;
+  readonly intent: Ask | 'other';
   readonly probability: number;
 }
 
@@ -15,7 +16,7 @@ export interface IntentModel {
   /** Returns all intents, the likeliest first. @param words folded, but for X and L */
   readonly score: (words: readonly string[]) => Scored[];
   /** How often the example questions have the word: all of them, or those of one intent. */
-  readonly usage: (folded: string, intent?: Intent) => number;
+  readonly usage: (folded: string, intent?: Ask) => number;
 }
 
 type Examples = Readonly<Record<string, readonly string[]>>;

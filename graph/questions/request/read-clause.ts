@@ -74,7 +74,8 @@ async function checkedGuess(asking: Asking): Promise<Outcome> {
 function fitsTerseClause({ ask, of = '' }: Reading, { text, masked }: Clause, grammar: GrammarReader): boolean {
   const folded = foldedText(masked);
   const isStudy = ask === 'plan' || ask === 'prerequisites';
-  if (!cuesIn(folded).includes(ask) || (!isStudy && /\bhow (?:to|(?:do|can|should) i)\b/.test(folded))) return false;
+  if (!cuesIn(folded).some((cued) => cued === ask) || (!isStudy && /\bhow (?:to|(?:do|can|should) i)\b/.test(folded)))
+    return false;
   const goesOn = (name = ''): boolean =>
     name.startsWith(of) && wordsOf(name.slice(of.length)).some((word) => !isEveryday(word.folded));
   return !grammar.readings(text).some((other) => other.bare !== true && other.and === undefined && goesOn(other.of));

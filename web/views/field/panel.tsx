@@ -6,6 +6,7 @@ import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import type { FieldQuestion } from '../../questions/field.ts';
 import { listOf } from '../../questions/list.ts';
+import { mostCitedOf } from '../../questions/most-cited.ts';
 import { storyOf } from '../../questions/story.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
@@ -49,6 +50,15 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
         {answer.citations.length > 0 && (
           <button type="button" class="link-button" onClick={() => actions.ask(storyOf())}>
             How the field developed
+          </button>
+        )}
+        {answer.citations.length > 0 && (
+          <button
+            type="button"
+            class="link-button"
+            onClick={() => actions.ask(mostCitedOf('', { drawn: question.papers }))}
+          >
+            The most cited works
           </button>
         )}
         {papersRead.value.size > 0 && (

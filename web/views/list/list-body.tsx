@@ -8,6 +8,7 @@ import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { SystemItself, SystemList } from '../../panels/system-list.tsx';
 import type { ListQuestion } from '../../questions/list.ts';
 import type { ListAnswer } from '../../questions/load-list.ts';
+import { mostCitedOf } from '../../questions/most-cited.ts';
 import { planOf } from '../../questions/plan.ts';
 import { storyOf } from '../../questions/story.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -32,6 +33,11 @@ export function ListBody({ question, answer }: Shown<ListQuestion, ListAnswer>) 
         {topic !== null && (
           <button type="button" class="button" onClick={() => actions.ask(storyOf(answer.cluster?.number ?? topic))}>
             How it developed
+          </button>
+        )}
+        {topic !== null && answer.cluster === undefined && (
+          <button type="button" class="button" onClick={() => actions.ask(mostCitedOf(topic))}>
+            Most cited
           </button>
         )}
         {ids.length > 0 && <CopyBibtex ids={ids} />}

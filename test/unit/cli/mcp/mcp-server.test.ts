@@ -38,6 +38,7 @@ describe('stemma mcp', () => {
       'export',
       'lineage',
       'main-path',
+      'most-cited',
       'path',
       'plan',
       'prerequisites',

@@ -71,10 +71,10 @@ it('names the limit of a request that is too long', async () => {
   expect(await understand('What should I read? '.repeat(51))).toMatchObject({ why: 'A request may have 200 words.' });
 });
 
-it('refuses after a preamble what it refuses without one', async () => {
-  const refused = ['phrasings.txt', 'unseen-phrasings.txt'].flatMap(rowsOf).filter(([, wanted]) => wanted === 'none');
-  expect(refused.length).toBeGreaterThan(100);
-  for (const [text] of refused) expect(inShort(await understand(`I am a student. ${text}`)), text).toBe('none');
+const refused = ['phrasings.txt', 'unseen-phrasings.txt'].flatMap(rowsOf).filter(([, wanted]) => wanted === 'none');
+
+it.each(refused)('refuses "%s" after a preamble too', async (text) => {
+  expect(inShort(await understand(`I am a student. ${text}`))).toBe('none');
 });
 
 it('offers a reading that drops words, and names them', async () => {
