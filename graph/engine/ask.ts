@@ -1,11 +1,14 @@
 /** From a question, in words or typed, to its answer: what the command line, the page and HTTP send back alike. */
+import type { Paper } from '../answers/paper.ts';
 import type { Question, QuestionOf } from '../answers/question.ts';
 import { StemmaError } from '../model/errors.ts';
+import { describePaper } from '../model/paper-label.ts';
 import type { ReadOptions } from '../questions/read-question.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { type Answers, answerQuestion } from './answer-question.ts';
 import type { Engine } from './engine.ts';
 import { fetchAdvice, topicAskedFor } from './missing-topic.ts';
+import { searchHits } from './search-hits.ts';
 
 /** A question, and what it is in words. */
 export interface SaidQuestion {
@@ -28,9 +31,18 @@ export interface Answered<A extends Question['ask'] = Question['ask']> extends U
 
 type NoQuestion =
   /** A name has several meanings; the likeliest first. */
-  | { readonly choices: readonly SaidQuestion[] }
-  /** Why it is not understood, and the nearest questions that are. `topic`: the words to fetch in order to answer it. */
-  | { readonly notUnderstood: string; readonly nearest: readonly SaidQuestion[]; readonly topic?: string };
+  { readonly choices: readonly SaidQuestion[] } | NotUnderstood;
+
+interface NotUnderstood {
+  /** Why. */
+  readonly notUnderstood: string;
+  /** The nearest questions that are understood. */
+  readonly nearest: readonly SaidQuestion[];
+  /** The best search hits for its words. */
+  readonly papers: readonly Paper[];
+  /** The words to fetch in order to answer it. */
+  readonly topic?: string;
+}
 
 export type Asked = Answered | NoQuestion;
 
@@ -53,7 +65,8 @@ export async function understandText(
   if (understood.is === 'several') return { choices: understood.choices.map(said) };
   if (understood.is === 'not-understood') {
     const topic = topicAskedFor(text, options);
-    return { notUnderstood: understood.why, nearest: understood.nearest.map(said), ...(topic && { topic }) };
+    const papers = await searchHits(engine, understood.search);
+    return { notUnderstood: understood.why, nearest: understood.nearest.map(said), papers, ...(topic && { topic }) };
   }
   const also = understood.also.map(said);
   const next = understood.next?.map(said);
@@ -73,9 +86,10 @@ export function answerOf(asked: Asked): Answered {
   if ('choices' in asked) throw new StemmaError('ambiguous', `This may mean several things:${listed(asked.choices)}`);
   if ('notUnderstood' in asked) {
     const hint = fetchAdvice(asked.topic);
+    const hits = asked.papers.map((paper) => `\n  ${describePaper(paper)}`).join('');
     throw new StemmaError(
       'bad-input',
-      `${asked.notUnderstood} You can ask:${listed(asked.nearest)}`,
+      `${asked.notUnderstood} You can ask:${listed(asked.nearest)}${hits && `\nPapers with these words:${hits}`}`,
       hint === '' ? {} : { hint },
     );
   }

@@ -2,7 +2,7 @@
  * All errors in one shape (RFC 9457), and the HTTP status of each error code. Codes are stable; titles and details are
  * for people and may change.
  */
-import { type ErrorCode, isStemmaError, type SaidQuestion } from '../../graph/index.ts';
+import { type ErrorCode, isStemmaError, type Paper, type SaidQuestion } from '../../graph/index.ts';
 
 /** Codes of `graph/model/errors.ts`, and those that only HTTP knows. */
 export type ProblemCode =
@@ -59,6 +59,8 @@ export interface Problem {
   readonly errors?: readonly { readonly where: string; readonly message: string }[];
   /** With `not-understood`: the nearest questions that can be answered. */
   readonly choices?: readonly SaidQuestion[];
+  /** With `not-understood`: the best search hits for the words. */
+  readonly papers?: readonly Paper[];
   /** With `not-understood`: what was asked about, to fetch as a topic. */
   readonly topic?: string;
 }
@@ -69,19 +71,23 @@ export class HttpProblem extends Error {
   readonly hint: string | undefined;
   readonly errors: Problem['errors'];
   readonly choices: Problem['choices'];
+  readonly papers: Problem['papers'];
   readonly topic: Problem['topic'];
   readonly headers: Readonly<Record<string, string>>;
 
   constructor(
     code: ProblemCode,
     detail: string,
-    more: Pick<Problem, 'hint' | 'errors' | 'choices' | 'topic'> & { readonly headers?: Record<string, string> } = {},
+    more: Pick<Problem, 'hint' | 'errors' | 'choices' | 'papers' | 'topic'> & {
+      readonly headers?: Record<string, string>;
+    } = {},
   ) {
     super(detail);
     this.code = code;
     this.hint = more.hint;
     this.errors = more.errors;
     this.choices = more.choices;
+    this.papers = more.papers;
     this.topic = more.topic;
     this.headers = more.headers ?? {};
   }
@@ -112,6 +118,7 @@ export function problemBody(problem: HttpProblem, instance: string): Problem {
     ...(problem.hint === undefined ? {} : { hint: problem.hint }),
     ...(problem.errors === undefined ? {} : { errors: problem.errors }),
     ...(problem.choices === undefined ? {} : { choices: problem.choices }),
+    ...(problem.papers === undefined ? {} : { papers: problem.papers }),
     ...(problem.topic === undefined ? {} : { topic: problem.topic }),
   };
 }

@@ -20,6 +20,7 @@ export const askRoutes: readonly AnyRoute[] = [
       if (!('notUnderstood' in reply)) return reply;
       throw new HttpProblem('not-understood', reply.notUnderstood, {
         choices: reply.nearest,
+        papers: reply.papers,
         ...(reply.topic && { topic: reply.topic }),
       });
     },

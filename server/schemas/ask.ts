@@ -4,7 +4,7 @@ import { clusters } from '../../graph/answers/clusters.ts';
 import { authors, comparison, systems } from '../../graph/answers/comparison.ts';
 import { lineage } from '../../graph/answers/lineage.ts';
 import { mostCited } from '../../graph/answers/most-cited.ts';
-import { opening, paperDetails, paperPage } from '../../graph/answers/paper.ts';
+import { opening, paper, paperDetails, paperPage } from '../../graph/answers/paper.ts';
 import { paths } from '../../graph/answers/paths.ts';
 import { question } from '../../graph/answers/question.ts';
 import { prerequisites, similar } from '../../graph/answers/reading.ts';
@@ -53,6 +53,7 @@ export const asked = z.union([z.strictObject({ question, said, answer, also, nex
 const noQuestion = z.strictObject({
   notUnderstood: z.string().describe('Why it is no question'),
   nearest: saidQuestions.describe('The nearest questions that are'),
+  papers: z.array(paper).describe('The best search hits for its words'),
   topic: z.string().exactOptional().describe('What it asks about, to fetch as "topic: WORDS"'),
 });
 

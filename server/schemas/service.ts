@@ -1,5 +1,6 @@
 /** Answers about the service itself. */
 import { z } from 'zod';
+import { paper } from '../../graph/answers/paper.ts';
 import { saidQuestions } from './ask.ts';
 
 export const stats = z
@@ -29,6 +30,7 @@ export const problem = z
     hint: z.string().optional().describe('What to do about it'),
     errors: z.array(z.strictObject({ where: z.string(), message: z.string() })).optional(),
     choices: saidQuestions.optional().describe('With `not-understood`: the nearest questions that can be answered'),
+    papers: z.array(paper).optional().describe('With `not-understood`: the best search hits for the words'),
     topic: z.string().optional().describe('With `not-understood`: what was asked about, to fetch as "topic: WORDS"'),
   })
   .meta({ id: 'Problem', description: 'RFC 9457' });

@@ -81,6 +81,7 @@ describe('GET /api/ask', () => {
     ['subjects of Paxos', 'clusters'],
     ['what is Paxos about', 'listedIn'],
     ['papers on consensus', 'items'],
+    ['most cited papers on consensus', 'counted'],
     ['who shaped consensus', 'items'],
     ['who shaped Paxos since 2000', 'items'],
   ])('answers "%s"', async (q, field) => {
@@ -115,6 +116,14 @@ describe('GET /api/ask', () => {
       code: 'not-understood',
       choices: expect.arrayContaining([expect.objectContaining({ said: 'How do Paxos and Raft differ?' })]),
     });
+  });
+
+  it.each([
+    ['is Chubby fast', [chubby]],
+    ['what is the weather in Lisbon', []],
+  ])('refuses "%s" with the search hits for its words', async (q, ids) => {
+    const response = await request(app).get('/api/ask').query({ q }).expect(422);
+    expect(problem.parse(JSON.parse(response.text)).papers?.map(({ id }) => id)).toEqual(ids);
   });
 });
 

@@ -34,6 +34,7 @@ describe('stemma ask', () => {
     const { code, stdout, stderr } = await runCli(['ask', 'is raft fast'], { home });
     expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
     expect(stderr).toContain('\n  What builds on Raft?\n');
+    expect(stderr).toMatch(/\nPapers with these words:\n {2}In Search of an Understandable/);
     const asJson = await runCli(['ask', 'is raft fast', '--json'], { home });
     expect(asJson.code).toBe(1);
     expect(JSON.parse(asJson.stdout)).toHaveProperty('nearest');

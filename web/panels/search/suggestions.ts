@@ -64,12 +64,20 @@ function forQuestion(text: string, understood: Understood): Suggestions | null {
   }
   if ('notUnderstood' in understood && (looksLikeQuestion(text) || isRequest(text))) {
     return {
-      groups: group('The nearest questions', questions(understood.nearest)),
+      groups: [...group('The nearest questions', questions(understood.nearest)), ...hitsOf(understood)],
       nothing: isRequest(text) ? 'not-sure' : 'not-understood',
       isGuess: true,
     };
   }
   return null;
+}
+
+function hitsOf(understood: Understood): SuggestionGroup[] {
+  const hits = 'papers' in understood ? understood.papers : [];
+  return group(
+    'Papers with these words',
+    hits.map((paper) => ({ is: 'paper', paper })),
+  );
 }
 
 function questions(all: readonly SaidQuestion[]): Suggestion[] {
@@ -106,10 +114,11 @@ function forName(
     // Two names that stand side by side: "paxos and raft".
     const pairs = 'notUnderstood' in understood ? understood.nearest.filter(({ question }) => 'and' in question) : [];
     const offered = [...sets, ...pairs];
+    const hits = hitsOf(understood);
     return {
-      groups: group(null, questions(offered)),
+      groups: [...group(null, questions(offered)), ...hits],
       nothing: offered.length === 0 ? 'not-here' : null,
-      ...(pairs.length > 0 ? { isGuess: true } : {}),
+      ...(pairs.length + hits.length > 0 ? { isGuess: true } : {}),
     };
   }
   const offers = offersOf(first).map((offer): Suggestion => ({ is: 'offer', paper: first, offer }));

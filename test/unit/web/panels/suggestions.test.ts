@@ -16,7 +16,7 @@ const raft = paper('title:1', {
   authors: [{ name: 'Diego Ongaro' }],
   identifiers: { doi: '10.1/raft' },
 });
-const noQuestion: Understood = { notUnderstood: 'No question.', nearest: [] };
+const noQuestion: Understood = { notUnderstood: 'No question.', nearest: [], papers: [] };
 const offers = () => [{ question: { ask: 'stemma' }, says: 'What builds on …' }];
 const builds: SaidQuestion = {
   question: { ask: 'descendants', of: { text: 'Raft', kind: 'paper', papers: ['title:1'] } },
@@ -60,6 +60,13 @@ describe('suggestions', () => {
     const missing = suggestionsFor('what hates raft?', { ...noQuestion, nearest: [builds] }, [raft], offers);
     expect(missing.nothing).toBe('not-understood');
     expect(missing.groups[0]!.suggestions).toEqual([{ is: 'question', asked: builds }]);
+  });
+
+  it.each(['is raft fast?', 'raft benchmarks'])('offer the search hits of "%s", and let Enter take none', (text) => {
+    expect(suggestionsFor(text, { ...noQuestion, papers: [raft] }, [], offers)).toMatchObject({
+      groups: [{ title: 'Papers with these words', suggestions: [{ is: 'paper', paper: raft }] }],
+      isGuess: true,
+    });
   });
 
   it('give the paper that a misspelled name means', () => {
