@@ -1,5 +1,6 @@
 /** Tells whether the hits of a topic fall into groups that hardly cite the same works, and names the groups. */
-import { termsOf, titlePhrases } from '../../../graph/lineage/clusters/title-phrases.ts';
+import { groupPhrases } from '../../../graph/lineage/clusters/group-phrases.ts';
+import { phrasesOf } from '../../../graph/lineage/clusters/text-phrases.ts';
 import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
 import type { TopicMeaning } from '../../../graph/model/topic.ts';
 import { type Hit, keysOf } from './search-topic.ts';
@@ -17,7 +18,10 @@ export function meaningsOf(words: string, hits: readonly Hit[]): TopicMeaning[] 
   const groups = separateGroups(hits.filter(({ cites }) => cites.length > 0));
   if (groups.length < 2) return [];
   const titles = groups.map((group) => group.map(({ record }) => record.title));
-  const phrases = titlePhrases(titles, { limit: 5, minTitles: 2 });
+  const phrases = groupPhrases(
+    groups.map((group) => group.map(({ record }) => ({ title: record.title, keywords: record.notes?.topics ?? [] }))),
+    { limit: 3 },
+  );
   const meanings = groups.map((group, at) => ({
     topic: narrowed(words, titles, at, phrases[at]!),
     papers: group.length,
@@ -79,7 +83,7 @@ function narrowed(words: string, titles: readonly string[][], group: number, phr
     adds(phrase) && wanted.every((word) => distinctWords(phrase).includes(word));
   const counts = new Map<string, { spelling: string; count: number }>();
   for (const [at, own] of titles.entries()) {
-    for (const { spelling } of own.flatMap(termsOf).filter(({ spelling }) => surrounds(spelling))) {
+    for (const { spelling } of own.flatMap(phrasesOf).filter(({ spelling }) => surrounds(spelling))) {
       const key = distinctWords(spelling).join(' ');
       const known = counts.get(key) ?? { spelling, count: 0 };
       counts.set(key, { ...known, count: known.count + (at === group ? 1 : -3) });
