@@ -1,5 +1,6 @@
 /** The `stemma` command with its subcommands and options. The code of each is loaded when it runs. */
 import { Command, Option } from 'commander';
+import { groupCommands } from './help-groups.ts';
 import { addDemo, addGrowth } from './program-grow.ts';
 import { addCheck, addLists, addPrune, addRead } from './program-lists.ts';
 import { addQuestions } from './program-questions.ts';
@@ -39,6 +40,7 @@ export function createProgram(version: string): Command {
   addStats(program);
   addExport(program);
   addMcp(program);
+  groupCommands(program);
   return program;
 }
 

@@ -17,6 +17,7 @@ describe('stemma', () => {
     const home = await temporaryFolder();
     const help = await runCli(['--help'], { home });
     expect(help).toMatchObject({ code: 0, stderr: '' });
+    expect(help.stdout).toMatch(/what to read first.*\nStart:\n {2}start .*\nAsk:\n.*\nExport:\n.*\nMaintain:\n/s);
     for (const command of ['start', 'ingest', 'serve', 'stats', 'export']) {
       expect(help.stdout).toContain(command);
       expect((await runCli([command, '--help'], { home })).stdout).toMatch(/Examples?:\n +.*stemma/);

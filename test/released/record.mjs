@@ -123,7 +123,8 @@ function storedFiles({ options: { cwd } }) {
 
 function flagsOf(home, words = []) {
   const help = home.run([...words, '--help'].join(' '));
-  const commands = /^Commands:\n((?: .*\n)+)/m.exec(help)?.[1].match(/(?<=^ {2})(?!help)[\w-]+/gm) ?? [];
+  const groups = help.match(/^(?:Commands|Start|Ask|Export|Check a list|Maintain):\n(?: .*\n)+/gm) ?? [];
+  const commands = groups.join('').match(/(?<=^ {2})(?!help)\w[\w-]*/gm) ?? [];
   return [
     ...helpFacts(['stemma', ...words].join(' '), help),
     ...commands.flatMap((word) => flagsOf(home, [...words, word])),
