@@ -4,12 +4,15 @@ import { StemmaError } from '../graph/index.ts';
 import {
   type ExpandReport,
   expand,
+  fetchTitles,
   type GrowthRequest,
   type IngestOptions,
   type IngestReport,
   type Stores,
+  type TitlesReport,
   type UpdateReport,
   update,
+  type WantedTitles,
   withPace,
   withRequests,
 } from '../ingest/index.ts';
@@ -39,6 +42,21 @@ export async function expandPapers(
   return withSources(config, options, (request, hooks) =>
     expand(stores, { ...request, papers, ...expandDirections(options) }, hooks),
   );
+}
+
+/**
+ * Fetches the records of works that are known only from references.
+ * @throws StemmaError `wrong-use`; `source-unavailable` offline
+ */
+export async function fetchCitedTitles(
+  config: Config,
+  stores: Stores,
+  options: WantedTitles & GrowOptions,
+): Promise<Noted<TitlesReport>> {
+  const { papers, limit } = options;
+  if (limit !== undefined && !(Number.isSafeInteger(limit) && limit > 0))
+    throw new StemmaError('wrong-use', '--limit: expected a whole number above 0.');
+  return withSources(config, options, (request, hooks) => fetchTitles(stores, { ...request, papers, limit }, hooks));
 }
 
 /**

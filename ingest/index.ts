@@ -37,6 +37,7 @@ export { type MeaningLine, type Member, type WhyMerged, whyMerged } from './pipe
 export { followIfThere } from './pipeline/follow-library.ts';
 export { hasDemo, isDemoList, removeDemo, wantsDemo } from './pipeline/grow/demo.ts';
 export { type ExpandedPaper, type ExpandReport, expand } from './pipeline/grow/expand.ts';
+export { fetchTitles, type TitlesReport, type WantedTitles } from './pipeline/grow/fetch-titles.ts';
 export type { GrowthRequest } from './pipeline/grow/growth.ts';
 export { type UpdateReport, update } from './pipeline/grow/update.ts';
 export { type ImportOptions, type ImportProgress, importGraph } from './pipeline/import/import-graph.ts';

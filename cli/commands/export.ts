@@ -11,6 +11,7 @@ import { isStemmaError, StemmaError } from '../../graph/index.ts';
 import { writeWhole } from '../../ingest/index.ts';
 import { appendBibtex } from '../run/append-bibtex.ts';
 import { withEngine } from '../run/asking.ts';
+import { shellWord } from '../text/completeness-note.ts';
 
 export interface ExportCommandOptions extends Overrides {
   readonly ids?: readonly string[];
@@ -39,6 +40,7 @@ export async function exportCommand(options: ExportCommandOptions): Promise<void
   const checked = (bibtex: string) => {
     const text = transliterate ? transliterated(bibtex) : bibtex;
     messages.push(...bibtexWarnings(text));
+    if (/^% Missing: .*\btitle/m.test(text)) messages.push(`To fetch the titles: ${fetchCommand(options)}`);
     return text;
   };
   await withEngine(options, async (engine) => {
@@ -54,6 +56,11 @@ export async function exportCommand(options: ExportCommandOptions): Promise<void
     messages.unshift(...(await appendBibtex(engine, append, papers, (added) => checked(exportPapers(added, format)))));
   });
   for (const message of messages) process.stderr.write(printable(`${message}\n`));
+}
+
+function fetchCommand({ ids, ask }: ExportCommandOptions): string {
+  const words = ids ? ['--ids', ...ids] : ask ? ['--ask', ask.join(' ')] : [];
+  return ['stemma fetch-titles', ...words.map(shellWord)].join(' ');
 }
 
 async function write(text: string, file: string | undefined): Promise<void> {

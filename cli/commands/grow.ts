@@ -1,9 +1,17 @@
-/** `stemma expand`, `stemma update` and `stemma demo`. */
+/** `stemma expand`, `stemma fetch-titles`, `stemma update` and `stemma demo`. */
 import type { Config } from '../../app/config.ts';
-import { expandPapers, type GrowOptions, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import {
+  expandPapers,
+  fetchCitedTitles,
+  type GrowOptions,
+  isIncomplete,
+  type Noted,
+  updatePapers,
+} from '../../app/grow.ts';
 import { bundledPlan, executePlan, fetchOptions } from '../../app/ingest-plan.ts';
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { selectedPapers } from '../../graph/export/export-selection.ts';
 import { namedPaper } from '../../graph/index.ts';
 import {
   fetchPaperPdfs,
@@ -16,7 +24,7 @@ import {
 import { withEngine } from '../run/asking.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { withProgress } from '../run/ingesting.ts';
-import { describeExpansion, describeUpdate } from '../text/growth-text.ts';
+import { describeExpansion, describeTitles, describeUpdate } from '../text/growth-text.ts';
 import { counted, describeReport } from '../text/report.ts';
 
 interface Options extends Overrides, Pick<GrowOptions, 'sources' | 'refresh'> {
@@ -45,6 +53,19 @@ async function readPdfs(ids: readonly string[], options: Options): Promise<void>
   );
   print(options, report, describeReport(report).trimEnd());
   if (report.fetchedPdfs?.failed.length !== 0) process.exitCode = exitCodes.partsMissing;
+}
+
+export async function fetchTitlesCommand(
+  options: Options & { readonly ids?: readonly string[]; readonly ask?: readonly string[]; readonly limit?: number },
+): Promise<void> {
+  const { ids, ask } = options;
+  const selection = ids ? { papers: ids } : ask && { question: ask.join(' '), thisYear: new Date().getFullYear() };
+  const papers =
+    selection && (await withEngine(options, (engine) => selectedPapers(engine, selection, { isGraph: false }))).ids;
+  const report = await run(options, (config, stores, hooks) =>
+    fetchCitedTitles(config, stores, { ...options, ...hooks, papers }),
+  );
+  printGrowth(options, report, describeTitles(report));
 }
 
 export async function updateCommand(options: Options): Promise<void> {

@@ -6,6 +6,7 @@ import { questionContext } from '../../graph/catalog/definition.ts';
 import { questions } from '../../graph/catalog/questions.ts';
 import { entriesOf } from '../../graph/export/entries.ts';
 import { type Engine, type Plan, StemmaError } from '../../graph/index.ts';
+import { missingTitlesNote } from '../../graph/model/coverage.ts';
 import { writeWhole } from '../../ingest/index.ts';
 import { withEngine } from '../run/asking.ts';
 import { writeNotes } from '../run/write-notes.ts';
@@ -40,6 +41,8 @@ export async function planCommand(options: PlanCommandOptions): Promise<void> {
         : await exportPlan(plan, format, await entriesOf(engine, plannedIds(plan)), new Date());
     if (options.output === undefined) process.stdout.write(text);
     else await writeWhole(options.output, text);
+    const note = format === 'json' ? null : missingTitlesNote(plan);
+    if (note !== null) process.stderr.write(`\n${note}\n`);
   });
 }
 

@@ -6,7 +6,7 @@ const firstQuestions: readonly string[] = ['tree', 'plan', 'prerequisites', 'mos
 
 /** Any other command is listed under `rest`. */
 const groups: Readonly<Record<string, readonly string[]>> = {
-  'Start:': ['start', 'ingest', 'import', 'expand', 'update', 'demo', 'serve', 'mcp'],
+  'Start:': ['start', 'ingest', 'import', 'expand', 'fetch-titles', 'update', 'demo', 'serve', 'mcp'],
   'Ask:': ['ask', ...firstQuestions, ...questionNames.filter((name) => !firstQuestions.includes(name))],
   'Export:': ['export'],
   'Check a list:': ['lists', 'read', 'resolve', 'review', 'check', 'why-merged'],

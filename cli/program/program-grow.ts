@@ -1,4 +1,4 @@
-/** The `expand`, `update` and `demo` commands with their options. */
+/** The `expand`, `fetch-titles`, `update` and `demo` commands with their options. */
 import { type Command, Option } from 'commander';
 import { sourcesHelp } from './sources-help.ts';
 import { storeOption } from './store-option.ts';
@@ -29,6 +29,20 @@ export function addGrowth(program: Command): void {
       '\nWithout options it fetches the references and 100 more citing papers.\n\nExamples:\n  stemma expand 10.1126/science.1225829\n  stemma expand Raft Paxos --citations 300\n',
     )
     .action(async (papers, options) => (await commands()).expandCommand(papers, options));
+  program
+    .command('fetch-titles')
+    .description('fetch the records of works that are known only from references, the most cited first')
+    .option('--limit <count>', 'look up this many by identifier, and search for a tenth as many (default: 500)', Number)
+    .addOption(new Option('--ids <papers...>', 'these papers instead').conflicts(['limit', 'ask']))
+    .addOption(new Option('--ask <question...>', 'the papers of this answer instead').conflicts('limit'))
+    .option(...sourcesOption)
+    .option(...jsonOption)
+    .option(...storeOption)
+    .addHelpText(
+      'after',
+      '\nExamples:\n  stemma fetch-titles\n  stemma fetch-titles --ask "what should I read before Raft"\n',
+    )
+    .action(async (options) => (await commands()).fetchTitlesCommand(options));
   program
     .command('update')
     .description('fetch and show what has newly cited the papers of your lists')

@@ -2,7 +2,13 @@
 import type { QuestionAnswers, QuestionName } from '../../graph/catalog/questions.ts';
 import type { Answer, Paper, Subject } from '../../graph/index.ts';
 import type { LineageDirection } from '../../graph/model/citation.ts';
-import { citersHere, lacksCiters, lacksReferences, referencesHere } from '../../graph/model/coverage.ts';
+import {
+  citersHere,
+  lacksCiters,
+  lacksReferences,
+  missingTitlesNote,
+  referencesHere,
+} from '../../graph/model/coverage.ts';
 
 export type AnyAnswer = Answer | QuestionAnswers[QuestionName];
 
@@ -12,6 +18,10 @@ interface Completeness {
 }
 
 export function completenessNote(answer: object): string | null {
+  return [referencesNote(answer), missingTitlesNote(answer)].filter(Boolean).join(' ') || null;
+}
+
+function referencesNote(answer: object): string | null {
   if (!('completeness' in answer)) return null;
   const { papersWithReferences, papers } = answer.completeness as Completeness;
   if (papersWithReferences >= papers) return null;
@@ -30,12 +40,17 @@ export function rootsToward(direction: LineageDirection, answer: AnyAnswer): rea
   return answer.roots.map((root) => ('paper' in root ? root.paper : root));
 }
 
+/** Quoted, if a shell would not take it as one word. */
+export function shellWord(text: string): string {
+  return /^[\w:./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}
+
 /** What was not fetched of the one paper asked about, and the command that fetches it. */
 export function notFetchedNote(answer: AnyAnswer): string | null {
   const older = rootsToward('ancestors', answer);
   const [root, second] = [...older, ...rootsToward('descendants', answer)];
   if (root === undefined || second !== undefined) return null;
-  const command = `stemma expand ${/^[\w:./-]+$/.test(root.id) ? root.id : `'${root.id.replaceAll("'", "'\\''")}'`}`;
+  const command = `stemma expand ${shellWord(root.id)}`;
   if (older.length > 0)
     return lacksReferences(root) ? `${referencesHere(root)} To fetch them: ${command} --references` : null;
   const isWorthSaying = lacksCiters(root) && (root.counts.worldwide !== undefined || root.counts.citations === 0);

@@ -1,14 +1,19 @@
-/** The results of `expand` and `update` as text. */
+/** The results of `expand`, `fetch-titles` and `update` as text. */
 import { describePaper } from '../../graph/index.ts';
 import { citersHere, expansionInWords, updateInWords } from '../../graph/model/coverage.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
-import type { ExpandReport, UpdateReport } from '../../ingest/index.ts';
+import type { ExpandReport, TitlesReport, UpdateReport } from '../../ingest/index.ts';
 
 export function describeExpansion({ expanded, graphBehind }: ExpandReport): string {
   if (graphBehind !== null) return `The library has it; the graph follows later: ${graphBehind}`;
   return expanded
     .map((paper) => `${describePaper(paper)}\n  ${expansionInWords(paper)} ${citersHere(paper)}`)
     .join('\n');
+}
+
+export function describeTitles({ titles: { asked, found } }: TitlesReport): string {
+  if (asked === 0) return 'No work lacks its record.';
+  return `Found the records of ${found.toLocaleString('en')} of ${asked.toLocaleString('en')} cited works.`;
 }
 
 export function describeUpdate(report: UpdateReport): string {

@@ -92,3 +92,15 @@ export function countedAmong({
   if (of.kind === 'topic') return `Counted in the references of ${papers} on ${of.text}.`;
   return `Counted in the references of ${papers}${of.kind === 'section' ? ` of ${of.text}` : `: ${of.text} and those that cite it`}.`;
 }
+
+/** Says how to get the titles that papers anywhere in an answer lack; null when all have theirs. */
+export function missingTitlesNote(answer: object): string | null {
+  return lacksTitle(answer)
+    ? 'Some works are known only from references. To fetch their titles: stemma fetch-titles'
+    : null;
+}
+
+function lacksTitle(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return 'titleStatus' in value || (value instanceof Map ? [...value.values()] : Object.values(value)).some(lacksTitle);
+}

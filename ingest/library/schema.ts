@@ -123,7 +123,8 @@ const staleForms = 'CREATE TABLE stale_forms (n INTEGER PRIMARY KEY, form INTEGE
 /** The next change merges these again: references of databases, works in capitals, and works of several listed records. */
 const noteCitedWorks = `
 INSERT INTO stale_forms (form) SELECT f.n FROM forms AS f CROSS JOIN works AS w ON w.n = f.work
-  WHERE instr(f.body, '"print":') OR instr(f.body, '"isUntitled":')
+  WHERE instr(f.body, '"isUntitled":') OR instr(f.body, '"print":') AND (instr(f.body, '"venue":null')
+      OR f.component IN (SELECT component FROM forms GROUP BY component HAVING min(work) < max(work)))
     OR iif(json_valid(w.body), w.body ->> 'title' NOT GLOB '*[a-z]*' OR w.body ->> 'venue' NOT GLOB '*[a-z]*', false)
     OR f.work IN (SELECT own.work FROM source_records AS r CROSS JOIN forms AS own ON own.record = r.n
       WHERE r.source = 'list' GROUP BY own.work HAVING count(*) > 1)

@@ -33,6 +33,15 @@ export class WorkGraph {
     );
   }
 
+  /** Works without a record, with or without an identifier, the most cited first. */
+  mostCitedStubs(isIdentified: boolean, limit: number): number[] {
+    return this.#numbers(
+      `SELECT w.n FROM works AS w CROSS JOIN forms AS f ON f.work = w.n CROSS JOIN reference_strings AS s ON s.form = f.n
+         WHERE w.stub AND (w.id NOT LIKE 'title:%') = ? GROUP BY w.n ORDER BY count(*) DESC, w.id LIMIT ?`,
+      [Number(isIdentified), limit],
+    );
+  }
+
   /** Works that lines of lists mean. */
   listed(): number[] {
     return this.#numbers(
@@ -67,7 +76,7 @@ export class WorkGraph {
     return rows.filter(([, work]) => !works.has(work)).map(([key]) => key);
   }
 
-  #numbers(sql: string, parameters: readonly string[] = []): number[] {
+  #numbers(sql: string, parameters: readonly (string | number)[] = []): number[] {
     return this.#connection.all<[number]>(sql, parameters).map(([n]) => n);
   }
 }

@@ -9,7 +9,7 @@ import type { Evidence } from '../evidence.ts';
 import { checkDecided } from '../library/decisions-check.ts';
 import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
-import type { OnIngestEvent } from '../progress.ts';
+import { type OnIngestEvent, stageProgress } from '../progress.ts';
 import type { BibliographySource } from '../sources/bibliography/bibliography-source.ts';
 import { type Followed, followIfThere } from './follow-library.ts';
 import { tellLines } from './line-events.ts';
@@ -21,11 +21,14 @@ import {
   storedDecisions,
 } from './list-decisions.ts';
 import { type ReadList, readGivenLists } from './list-input.ts';
-import { type Found as LookedUp, type LookUpRequest, lookUp } from './look-up.ts';
+import { type Found as LookedUp, type LookUpRequest, lookUp, nothingOnline } from './look-up.ts';
+import { findCitedRecords, mostCitedStubs, usualCitedWorks } from './online/cited-records.ts';
 import type { LeftOut } from './online/expansion-limit.ts';
 import { withEdges } from './online/find-online.ts';
+import { FoundWorks } from './online/found-works.ts';
 import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
+import { Stages } from './online/stages.ts';
 import { type FetchedPdfs, fetchPdfs, type PdfFetching } from './pdfs/fetch-pdfs.ts';
 import { withAllPdfsRead } from './pdfs/list-pdfs.ts';
 import { evidenceOfPdfs } from './pdfs/pdf-evidence.ts';
@@ -98,7 +101,13 @@ export async function ingest(stores: Stores, given: IngestRequest, options: Inge
     await lookUp(open, { ...request, onFound, formerItems }, decisions, onEvent, signal),
     topics,
   );
-  const stored = await storeFound(stores, request, found, options);
+  const stored = await withCitedRecords(
+    stores,
+    request,
+    lists.given,
+    await storeFound(stores, request, found, options),
+    options,
+  );
   const report = {
     ...stored,
     ...(topics.length > 0 && { topics: topics.map(reportOfTopic) }),
@@ -113,6 +122,39 @@ function withTopics(found: Found, topics: readonly GivenTopic[]): Found {
   if (topics.length === 0) return found;
   const stages = [...topics.flatMap((topic) => topic.stages), ...(found.online.stages ?? [])];
   return { ...found, topics, online: withEdges({ ...found.online, stages }, ...topics.map(({ edge }) => edge)) };
+}
+
+/** The references of a database export are known only once they are merged. The most cited then get their records. */
+async function withCitedRecords(
+  stores: Stores,
+  { sources, depth = 1, limits, home }: IngestRequest,
+  given: readonly ReadList[],
+  report: IngestReport,
+  options: IngestOptions,
+): Promise<IngestReport> {
+  const online = sources.filter(({ capabilities }) => capabilities.needsNetwork);
+  const isExport = given.some(({ items }) => items.some(({ mentions }) => mentions[0]?.references?.length));
+  const isOffline = online.length === 0 || report.online.notAsked > 0 || report.online.noNetwork;
+  if (!isExport || isOffline || depth === 0) return report;
+  const asking = { found: new FoundWorks(), stages: new Stages(), signal: options.signal };
+  const papers = mostCitedStubs(stores.library, Math.min(usualCitedWorks, limits?.inAll ?? usualCitedWorks));
+  const findings = await findCitedRecords(
+    stores.library,
+    papers,
+    online,
+    asking,
+    stageProgress('expand', options.onEvent),
+  );
+  const stages = [...report.online.stages, ...asking.stages.counts];
+  const found = { records: [], references: [], online: { ...nothingOnline, ...findings, stages } };
+  const after = await storeFound(
+    stores,
+    { lists: [], collections: [], sources, ...(home && { home }) },
+    found,
+    options,
+  );
+  const { changed } = after.changed.papers > report.changed.papers ? after : report;
+  return { ...after, changed, lists: report.lists, left: report.left };
 }
 
 /** Runs after the lists are stored, so that an interrupted download loses nothing. */

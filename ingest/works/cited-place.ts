@@ -1,7 +1,7 @@
 /** What `place-rule.ts` compares. All of it follows from the folded text, so that equal forms have equal places. */
 import { fold } from '../../graph/model/folding.ts';
-import type { PaperType } from '../../graph/model/paper.ts';
-import { toCslNames } from '../../graph/names/name-parts.ts';
+import { memoize } from '../../graph/model/memoize.ts';
+import type { Author, PaperType } from '../../graph/model/paper.ts';
 import type { SourceRecord, SourceReference } from '../evidence.ts';
 import type { Comparable } from './compare.ts';
 import { mayBeCut, type Place, sourceKind } from './source-kind.ts';
@@ -13,10 +13,10 @@ export interface CitedPlace extends Place {
   readonly name: string;
   /** The name may lack its end. */
   readonly isCut: boolean;
-  /** Of the first author; empty for a reference with a title, whose form does not keep them. */
-  readonly initials: string;
-  readonly isOrganization: boolean;
+  readonly author: Author | undefined;
 }
+
+const folded = memoize(fold);
 
 /** Of a record, and of a reference that a database gave in parts. */
 export function toCitedPlace(
@@ -27,21 +27,19 @@ export function toCitedPlace(
   const type = 'type' in described ? described.type : undefined;
   if (print === undefined && type !== 'book') return undefined;
   const isWhole = type === undefined ? normalized !== '' && venue === null : type === 'book';
-  const name = isWhole ? normalized : fold(venue ?? '');
+  const name = isWhole ? normalized : folded(venue ?? '');
   if (name === '') return undefined;
   // "V2nd" is an edition.
   const numbers = isWhole ? [] : [print?.volume?.replace(/^\d+(?:st|nd|rd|th)$/, ''), print?.pages];
   const [volume, page] = numbers.map((text) => /[1-9]\d*/.exec(text ?? '')?.[0]);
   const isSource = normalized === '' || isWhole;
   const kind = type ?? (isSource ? sourceKind(name, { volume, page }, identifiers) : 'document');
-  const [{ given = '', literal } = {}] = toCslNames(authors.slice(0, 1));
   return {
     kind,
     name,
     volume,
     page: kind === 'book' ? undefined : page,
     isCut: normalized === '' && mayBeCut(name),
-    initials: type === undefined && normalized !== '' ? '' : fold(given).replace(/(\S)\S* ?/g, '$1'),
-    isOrganization: literal !== undefined || given === '',
+    author: authors[0],
   };
 }

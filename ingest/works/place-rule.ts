@@ -4,6 +4,8 @@
  *   partial   first author, year and source agree, and one lacks the volume, the page or the end of a book's title
  *   edition   first author and title of a book agree, in different years
  */
+import { fold } from '../../graph/model/folding.ts';
+import { toCslNames } from '../../graph/names/name-parts.ts';
 import { isEmptyWord } from '../titles.ts';
 import type { CitedPlace } from './cited-place.ts';
 import type { Form } from './forms.ts';
@@ -36,7 +38,8 @@ export function placeRule(a: Form, b: Form): PlaceRule | null {
   if (!a.place || !b.place || (a.record && b.record) || !(isPartial(a) || isPartial(b))) return null;
   const [one, other] = [a.place, b.place];
   if (a.comparable.authors.surnames[0] !== b.comparable.authors.surnames[0]) return null;
-  if (!one.initials.startsWith(other.initials) && !other.initials.startsWith(one.initials)) return null;
+  const [mine, theirs] = [initialsOf(a), initialsOf(b)];
+  if (!mine.startsWith(theirs) && !theirs.startsWith(mine)) return null;
   if (haveOtherIdentifiers(a, b)) return null;
   const areBooks = one.kind === 'book' && other.kind === 'book';
   if (a.comparable.year !== b.comparable.year)
@@ -49,6 +52,16 @@ export function placeRule(a: Form, b: Form): PlaceRule | null {
   )
     return null;
   return !areElsewhere(one, other) && haveOneName(a, b) ? 'partial' : null;
+}
+
+/** Of the first author. The form of a reference with a title does not keep them. */
+function initialsOf({ place, record, wholeString }: Form): string {
+  return record === undefined && wholeString === null ? '' : fold(givenName(place!)).replace(/(\S)\S* ?/g, '$1');
+}
+
+/** Empty for an organization. */
+function givenName({ author }: CitedPlace): string {
+  return toCslNames(author === undefined ? [] : [author])[0]?.given ?? '';
 }
 
 /** Each edition of a book has a DOI of its own. */
@@ -66,9 +79,10 @@ export function areElsewhere(a: Place, b: Place): boolean {
 }
 
 /** What appears year after year is another work each time, as is most of what an organization publishes. */
-function hasEditions({ name, isOrganization }: CitedPlace): boolean {
+function hasEditions(place: CitedPlace): boolean {
+  const { name } = place;
   if (!name.includes(' ') || /\b(?:rep|annual|yearbook|yb|outlook|census|(?:19|20)\d\d)\b/.test(name)) return false;
-  return !isOrganization || /\b(?:lang|language|man|manual|guide?|hdb|handbook|software)\b/.test(name);
+  return givenName(place) !== '' || /\b(?:lang|language|man|manual|guide?|hdb|handbook|software)\b/.test(name);
 }
 
 /** Word by word, one name abbreviates the other. The shorter may lack its end if it was cut, or its subtitle. */

@@ -3,6 +3,7 @@
  * known, so that merging piece by piece compares the same pairs as merging everything at once.
  */
 import { identifierKeys } from '../../graph/model/identifiers.ts';
+import { memoize } from '../../graph/model/memoize.ts';
 import type { Form } from './forms.ts';
 import { type TitleNumeral, titleNumerals } from './numerals.ts';
 import { placeKeys } from './place-rule.ts';
@@ -21,6 +22,7 @@ const pairedWords = 4;
 export const edgeLetters = 18;
 /** Words of a string at which a title may begin; longer strings are no references. */
 const longestString = 100;
+const formsOfOneMerge = 50_000;
 
 /** Forms that share one of these are one work unless something speaks against it. */
 export function identityKeys(form: Form): string[] {
@@ -36,9 +38,10 @@ export function ownKeys({ record, identifiers, titleId, wholeString }: Form): st
 }
 
 /** Strings without a title are alike when their words are, in any order and whatever the protocol of an address. */
-export function wordsKey(wholeString: string): string {
-  return `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`;
-}
+export const wordsKey = memoize(
+  (wholeString) => `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`,
+  formsOfOneMerge,
+);
 
 /** Forms that share one of these are compared. */
 export function pairKeys(form: Form): SharedKeys {

@@ -10,6 +10,7 @@ import { stageProgress } from '../../progress.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';
 import type { IngestOptions, IngestReport } from '../ingest.ts';
 import { noteExpanded } from '../journal.ts';
+import { searchCited } from '../online/cited-records.ts';
 import { citingQuotes, citingWorks } from '../online/citing-works.ts';
 import { followWorks, type OnlineFindings, withEdges } from '../online/find-online.ts';
 import { edgeLists } from '../online/follow-references.ts';
@@ -52,7 +53,7 @@ export async function expand(
   }
   const papers = [...new Map([...before.values()].map((paper) => [paper.id, paper])).values()];
   const asking = startAsking(options);
-  const groups = await findRecords(papers, request, asking, options);
+  const groups = await findRecords(stores.library, papers, request, asking, options);
   const findings = await fetchAround(stores.library, groups, request, asking, options);
   const report = await storeGrowth(stores, request, { ...findings, stages: asking.stages.counts }, options);
   const ids = papers.map(({ id }) => id);
@@ -77,6 +78,7 @@ export async function expand(
 
 /** Looks the papers up by identifier, and the rest by title. @returns the keys of each */
 async function findRecords(
+  library: Library,
   papers: readonly StoredPaper[],
   { sources }: ExpandRequest,
   asking: Asking,
@@ -84,11 +86,18 @@ async function findRecords(
 ): Promise<KeyGroup[]> {
   const progress = stageProgress('look-up', onEvent);
   progress(0, 1);
-  const wanted = papers.map(({ id, title, authors, year, venue, identifiers }) => ({
+  const wanted = papers.map(({ id, title, titleStatus, authors, year, venue, identifiers }) => ({
     keys: identifierKeys(identifiers),
     // A search reads no more of an item than this.
     item: { key: id, kind: 'paper' } as ReadItem,
-    mention: { title, authors: authorNames(authors), year, venue, identifiers: {}, links: [] },
+    mention: {
+      title: titleStatus === undefined ? title : '',
+      authors: authorNames(authors),
+      year,
+      venue,
+      identifiers: {},
+      links: [],
+    },
   }));
   await identify(
     wanted.map(({ keys }) => keys),
@@ -101,6 +110,10 @@ async function findRecords(
     ...keys,
     ...identifierKeys(matched.get(mention)?.identifiers ?? {}),
   ]);
+  for (const [at, paper] of papers.entries()) {
+    if (paper.titleStatus === undefined || groups[at]!.length > 0) continue;
+    groups[at] = identifierKeys((await searchCited(library, paper, sources, asking))?.identifiers ?? {});
+  }
   await identify(groups, sources, asking);
   progress(1, 1);
   return groups;

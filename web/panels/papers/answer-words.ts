@@ -1,4 +1,5 @@
 /** How large an answer is and how much it rests on, in words. Pure. */
+import { missingTitlesNote } from '../../../graph/model/coverage.ts';
 import type { Answer } from '../../state/answer.ts';
 import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
@@ -28,8 +29,12 @@ export function leftOutAsPassing(answer: Answer): string | null {
   return parts.length === 0 ? null : `${parts.join(', ')}: ${printNumber(all)} in all.`;
 }
 
-/** How much of the answer rests on known reference lists; null when all of it does. */
-export function provisional({ completeness }: Answer): string | null {
+/** Which reference lists and titles the answer lacks; null when it has all. */
+export function provisional(answer: Answer): string | null {
+  return [knownReferences(answer), missingTitlesNote(answer)].filter(Boolean).join(' ') || null;
+}
+
+function knownReferences({ completeness }: Answer): string | null {
   const { papers, papersWithReferences } = completeness;
   if (papers === 0 || papersWithReferences >= papers) return null;
   const share = `the reference lists of ${papersWithReferences} of ${count(papers, 'paper')} are known`;

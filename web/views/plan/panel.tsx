@@ -1,4 +1,5 @@
 /** The plan as a sentence whose parts can be changed, how far the reader is, its papers in order, and ways to take it along. */
+import { missingTitlesNote } from '../../../graph/model/coverage.ts';
 import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { Heading } from '../../panels/heading.tsx';
@@ -18,6 +19,7 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
   const progress = planProgress(answer, new Set(papersRead.value.keys()));
   const places = readingPlaces(answer);
   const labels = planLabels(answer);
+  const titles = missingTitlesNote(answer.stages);
   return (
     <>
       <WayBack />
@@ -54,6 +56,7 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
           </ol>
         </section>
       ))}
+      {titles !== null && <p class="muted">{titles}</p>}
       <Left plan={answer} />
       <More question={question} plan={answer} />
       <TakeAlong question={question} />

@@ -1,6 +1,15 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { openEngine } from '../../../../../graph/index.ts';
-import { expand, identifierList, ingest, openSources, prune, textList, update } from '../../../../../ingest/index.ts';
+import {
+  expand,
+  fetchTitles,
+  identifierList,
+  ingest,
+  openSources,
+  prune,
+  textList,
+  update,
+} from '../../../../../ingest/index.ts';
 import { citingRequests } from '../../../../../ingest/pipeline/online/citing-sample.ts';
 import { networkTransport } from '../../../../../ingest/sources/http/transport.ts';
 import { fieldCorpus } from '../../../../standin/corpus/field.ts';
@@ -46,6 +55,49 @@ async function homeWith(works, names = ['openalex']) {
         .sort(),
   };
 }
+
+describe('cited works without titles', () => {
+  const by = (name) => [{ author: { display_name: name } }];
+  const article = (first_page) => ({
+    authorships: by('Mia Holm'),
+    primary_location: { source: { display_name: 'Oikos' } },
+    biblio: { volume: '106', first_page },
+  });
+  const works = [
+    work(1, 1990, [], { display_name: 'Counting eels' }),
+    work(2, 1995, [1], { display_name: 'Counting crabs' }),
+    work(3, 2015, [], { display_name: 'Governing the Marshes', type: 'book', authorships: by('Eva Vik') }),
+    work(4, 1990, [], { display_name: 'Governing the Marshes', type: 'book', authorships: by('Eva Vik') }),
+    work(5, 2004, [], { display_name: 'Another page', ...article('12') }),
+  ];
+  const [often, once] = [', 1990, J ECOL, V1, P1, DOI 10.9999/1', ', 1995, J ECOL, V6, P1, DOI 10.9999/2'];
+  const text = [[often, once], [often], ['Vik E., 1990, Governing the Marshes', 'Holm M, 2004, OIKOS, V106, P598']]
+    .map(
+      (cited, at) =>
+        `PT J\nTI Citing ${'very '.repeat(at)}old work\nPY 202${at}\nCR ${cited.map((one) => one.replace(/^, /, '')).join('\n   ')}\nER\n`,
+    )
+    .join('');
+  const request = { lists: [{ origin: 'wos', name: 'wos', text }], collections: [] };
+  const cited = async ({ graph }) =>
+    (await collect(graph.allPapers()))
+      .filter(({ year }) => year < 2020)
+      .map(({ id, title, status }) => (status === 'full' ? id : title))
+      .sort();
+
+  it('get their records, the most cited first', async () => {
+    const { run, stores } = await homeWith(works, ['openalex', 'crossref']);
+    await ingest(stores, { ...request, sources: [] });
+    await run(fetchTitles, { limit: 1 });
+    expect(await cited(stores)).toEqual(expect.arrayContaining([id(1), 'Anonymous 1995, J Ecol 6']));
+    expect((await run(fetchTitles, { papers: [id(1), id(2)] })).titles).toEqual({ asked: 1, found: 1 });
+  });
+
+  it('get them in an online ingest, but no reprint and no article on another page', async () => {
+    const { run, stores } = await homeWith(works, ['openalex', 'crossref']);
+    await run(ingest, request);
+    expect(await cited(stores)).toEqual(['Holm 2004, Oikos 106', id(1), id(2), id(4)]);
+  });
+});
 
 describe('one paper', () => {
   it('gets its references, the most cited citing works and recent ones', async () => {
