@@ -3,7 +3,7 @@
  * known only from citations goes where most of its neighbours are; a larger graph is divided by its citations.
  * Of a whole field, the most cited papers are divided by likeness, and the others follow their references.
  */
-import { type CitationGraph, recordedPapers, timesCited } from '../../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, paperFlags, recordedPapers, timesCited } from '../../../lineage/arrays/citation-graph.ts';
 import { identity } from '../../../lineage/arrays/compressed-rows.ts';
 import { mostCited } from '../../../lineage/arrays/ranked-papers.ts';
 import { rowOf, walkRows } from '../../../lineage/arrays/walk-rows.ts';
@@ -68,9 +68,9 @@ function withOthers(graph: CitationGraph, papers: readonly number[], found: Clus
     clusterOf[paper] = found.clusterOf[place]!;
   });
   const counts = new Uint32Array(none + 1);
-  const follow = (way: 'references' | 'citations', known: Uint32Array) => {
+  const follow = (way: 'references' | 'citations', known: Uint32Array, among: Iterable<number> = clusterOf.keys()) => {
     const rows = walkRows(graph, way, 'all');
-    for (let paper = 0; paper < graph.paperCount; paper++) {
+    for (const paper of among) {
       if (clusterOf[paper] !== none) continue;
       counts.fill(0);
       for (const other of rowOf(rows, paper)) counts[known[other]!]!++;
@@ -78,8 +78,17 @@ function withOthers(graph: CitationGraph, papers: readonly number[], found: Clus
       clusterOf[paper] = counts.reduce((best, count, cluster) => (count > counts[best]! ? cluster : best), none);
     }
   };
-  // In the order of time, so that a paper hands its subject on to those that cite it.
-  if (isField) follow('references', clusterOf);
+  if (isField) {
+    // A cited work without a record links the papers that share it. It is placed anew once all of them have their cluster.
+    const stubs = identity(graph.paperCount).filter((paper) => (graph.flags[paper]! & paperFlags.stub) !== 0);
+    const isDivided = new Set(papers);
+    for (let round = 0; round < 2; round++) {
+      follow('citations', clusterOf.slice(), stubs);
+      // In the order of time, so that a paper hands its subject on to those that cite it.
+      follow('references', clusterOf);
+      for (const stub of stubs) if (!isDivided.has(stub)) clusterOf[stub] = none;
+    }
+  }
   follow('citations', clusterOf.slice());
   const sizes = new Uint32Array(none + 1);
   for (const cluster of clusterOf) sizes[cluster]!++;

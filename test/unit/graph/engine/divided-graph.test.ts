@@ -25,3 +25,24 @@ it('finds the subjects that were planted in a whole field, also for papers that 
   const right = clusterOf.filter((cluster, paper) => cluster === found[planted(paper)]);
   expect(right.length / graph.paperCount).toBeGreaterThan(0.97);
 });
+
+it('puts papers that cite only works without a record into the cluster of those that share them', async () => {
+  const [records, subjects, random] = [1500, 3, randomNumbers(2)];
+  const stubOf = (paper: number) => records + subjects * Math.floor(200 * random() ** 2) + (paper % subjects);
+  const { graph } = buildGraph(
+    Array.from({ length: mostDivided + 1 }, (_, handle) => ({
+      ...{ handle, id: String(handle).padStart(6, '0'), year: handle < records ? 2020 : 1990, publishedOn: null },
+      stub: handle >= records,
+      references: Array.from({ length: handle < records ? 8 : 0 }, () => stubOf(handle)),
+    })),
+  );
+  const facts = toFacts(graph, await knownPapers(graph, [], []));
+  const { best, rest } = dividedGraph(graph, facts, { resolution: 1, seed: 1, runs: 1 });
+  const planted = new Map<number, Set<number>>();
+  for (let handle = 0; handle < records; handle++) {
+    const cluster = best.clusterOf[graph.ids.numberOf(String(handle).padStart(6, '0'))!]!;
+    planted.set(cluster, (planted.get(cluster) ?? new Set()).add(handle % subjects));
+  }
+  expect(planted.has(rest!)).toBe(false);
+  expect([...planted.values()].every(({ size }) => size === 1)).toBe(true);
+});
