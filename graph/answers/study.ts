@@ -16,6 +16,11 @@ export const subject = z
       .min(0)
       .exactOptional()
       .describe('How many papers carry a topic, when `papers` are only the most cited of them'),
+    keyWorks: z
+      .int()
+      .min(1)
+      .exactOptional()
+      .describe('How many of `papers`, from the first, are key works of a topic; its tree grows from these'),
     concept: z.literal(true).exactOptional().describe('A concept of the demo: `papers` are all that stand for it'),
     system: z
       .string()
@@ -60,6 +65,10 @@ export const plan = z
               paper,
               hours: z.number().describe('To read it so that it can be explained, from its length and difficulty'),
               why: z.string().describe('What it added, and what the goal takes from it'),
+              consult: z
+                .literal(true)
+                .exactOptional()
+                .describe('A book, or as long as one: `hours` are for looking things up in it'),
               needs: z.array(z.string()).describe('Papers of the plan that it builds on'),
               ...descent,
               listed: z.boolean().describe('Whether a reading list names it'),

@@ -30,7 +30,7 @@ export function findDefinition(text: string, term: string): { sentence: string; 
     `\\b(?:called|termed|named|known as|we call) (?:the )?["“]?${name}(?![\\p{L}\\p{N}])`,
     `${subject}${definers[2]}`,
   ].map((pattern) => new RegExp(pattern, 'iu'));
-  const sentences = wholeSentences(text);
+  const sentences = wholeSentences(text).filter((each) => each.toLowerCase().includes(words[0].toLowerCase()));
   for (const [rank, pattern] of patterns.entries()) {
     const isIntroduction = rank === 2 || rank === 3;
     const sentence = sentences.find((each) => pattern.test(each) && (isIntroduction || !undefining.test(each)));

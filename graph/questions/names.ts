@@ -32,6 +32,8 @@ export interface Names {
   lists(text: string): Promise<readonly string[]>;
   /** Papers that have at least some of the words, for suggestions. */
   nearby(text: string): Promise<readonly Subject[]>;
+  /** Topics that share words with a text that is no topic itself. */
+  nearestTopics?(text: string): Promise<readonly Subject[]>;
 }
 
 export interface NameVariant {

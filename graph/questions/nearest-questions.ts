@@ -57,7 +57,8 @@ export async function unknownName(
   const nearby = search === '' ? [] : await names.nearby(search);
   const isNamesake = nearby.some(({ text }) => fold(text) === fold(name));
   const asked = ['path', 'compare'].includes(ask) ? 'paper' : ask;
-  const nearest = nearby.slice(0, most - 1).map((of) => ({ ask: asked, of }) as Question);
+  const topics = (await names.nearestTopics?.(name)) ?? [];
+  const nearest = [...topics, ...nearby].slice(0, most - 1).map((of) => ({ ask: asked, of }) as Question);
   const why = isNamesake
     ? `Stemma is not sure what "${shorten(name)}" means here.`
     : `Nothing in this graph is called "${shorten(name)}".`;

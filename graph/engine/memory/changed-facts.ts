@@ -30,12 +30,17 @@ export function* changedFacts(
   yield;
   return {
     ...words,
+    texts: {
+      terms: joinedRows(known.texts.terms, fresh.texts.terms, renumbering),
+      headLengths: joinedValues(known.texts.headLengths, fresh.texts.headLengths, renumbering),
+    },
     adds,
     explains: joinedSet(known.explains, fresh.explains),
     surveys: joinedSet(known.surveys, fresh.surveys),
     authors: joinedRows(known.authors, fresh.authors, renumbering),
     notes: joinedMap(known.notes, fresh.notes),
     isReadable: joinedValues(known.isReadable, fresh.isReadable, renumbering),
+    roles: joinedValues(known.roles, fresh.roles, renumbering),
     worldwide: joinedValues(known.worldwide, fresh.worldwide, renumbering),
     pages: joinedValues(known.pages, fresh.pages, renumbering),
     labels: joinedValues(known.labels, fresh.labels, renumbering),

@@ -5,6 +5,7 @@ import { growingUint32 } from '../../lineage/arrays/growing-arrays.ts';
 import { CitationStrength, type StrengthArrays } from '../../lineage/facts/citation-strength.ts';
 import type { PaperFacts, PaperNotes } from '../../lineage/facts/paper-facts.ts';
 import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../lineage/facts/title-words.ts';
+import { type PaperTexts, PaperTextsCollector } from '../../lineage/topics/paper-texts.ts';
 import type { Citation } from '../../model/citation.ts';
 import { fold } from '../../model/folding.ts';
 import { pageCount } from '../../model/page-count.ts';
@@ -13,8 +14,8 @@ import { plainNamesOf, surname } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { nameHash } from './name-hash.ts';
 import { type PaperNames, PaperNamesCollector } from './paper-names.ts';
+import { explains, isRead, isSurvey, rolesOf } from './paper-roles.ts';
 
-const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset']);
 /** Assumed where no page range is known. */
 const usualPages: Partial<Record<PaperType, number>> = { book: 300, thesis: 150 };
 
@@ -28,6 +29,7 @@ export interface DescribedPapers {
   readonly titles: TitleWords;
   /** The words of titles and of what papers added. */
   readonly contents: WordIndex;
+  readonly texts: PaperTexts;
   /** What papers added, where somebody says so. */
   readonly adds: ReadonlyMap<number, string>;
   readonly explains: ReadonlySet<number>;
@@ -35,6 +37,7 @@ export interface DescribedPapers {
   readonly authors: CompressedRows;
   readonly notes: ReadonlyMap<number, PaperNotes>;
   readonly isReadable: Uint8Array;
+  readonly roles: Uint8Array;
   readonly worldwide: Uint32Array;
   readonly pages: Uint16Array;
   readonly labels: Uint32Array;
@@ -81,6 +84,7 @@ export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
   return {
     titles: known.titles,
     contents: known.contents,
+    texts: known.texts,
     explains: known.explains,
     surveys: known.surveys,
     authors: known.authors,
@@ -88,6 +92,7 @@ export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
     topics: known.names.topics,
     strength: new CitationStrength(graph, known.strength),
     isReadable: known.isReadable,
+    roles: known.roles,
     worldwide: known.worldwide,
     pages: known.pages,
     labels: known.labels,
@@ -95,13 +100,10 @@ export function toFacts(graph: CitationGraph, known: KnownPapers): PaperFacts {
   };
 }
 
-const explaining = /\b(?:simple|revisited|tutorial|introduction|explained|primer)\b/i;
-const surveying = /\b(?:survey|overview|SoK|state of the art|(?:a|systematic|literature) review|meta-analysis)\b/i;
-const surveyVenue = /\bsurveys\b/i;
-
 class FactsCollector {
   readonly #numberOf: (id: string) => number | undefined;
   readonly #titles: (string | null)[];
+  readonly #texts: PaperTextsCollector;
   readonly #authors: AuthorNumbers;
   readonly #notes = new Map<number, PaperNotes>();
   readonly #adds = new Map<number, string>();
@@ -109,6 +111,7 @@ class FactsCollector {
   readonly #surveys = new Set<number>();
   readonly #names = new PaperNamesCollector();
   readonly #isReadable: Uint8Array;
+  readonly #roles: Uint8Array;
   readonly #worldwide: Uint32Array;
   readonly #pages: Uint16Array;
   readonly #labels: Uint32Array;
@@ -117,8 +120,10 @@ class FactsCollector {
   constructor(paperCount: number, numberOf: (id: string) => number | undefined) {
     this.#numberOf = numberOf;
     this.#titles = new Array<string | null>(paperCount).fill(null);
+    this.#texts = new PaperTextsCollector(paperCount);
     this.#authors = new AuthorNumbers(paperCount);
     this.#isReadable = new Uint8Array(paperCount);
+    this.#roles = new Uint8Array(paperCount);
     this.#worldwide = new Uint32Array(paperCount);
     this.#pages = new Uint16Array(paperCount);
     this.#labels = new Uint32Array(paperCount);
@@ -130,8 +135,9 @@ class FactsCollector {
       const number = this.#numberOf(paper.id);
       if (number === undefined) continue;
       this.#titles[number] = [paper.title, ...paper.shortNames].join(' ');
-      if (explaining.test(paper.title)) this.#explains.add(number);
-      if (surveying.test(paper.title) || surveyVenue.test(paper.venue ?? '')) this.#surveys.add(number);
+      this.#texts.add(number, headsOf(paper), paper.abstract ?? paper.notes?.adds);
+      if (explains(paper)) this.#explains.add(number);
+      if (isSurvey(paper)) this.#surveys.add(number);
       this.#authors.add(number, paper.authors);
       if (paper.notes !== undefined) {
         const { adds, addsSource: _source, topics: _topics, read: _read, ...effort } = paper.notes;
@@ -139,6 +145,7 @@ class FactsCollector {
         if (adds !== undefined) this.#adds.set(number, adds);
       }
       this.#isReadable[number] = isRead(paper) ? 1 : 0;
+      this.#roles[number] = rolesOf(paper);
       this.#worldwide[number] = paper.reportedCitationCount ?? 0;
       this.#pages[number] = pageCount(paper.print?.pages) ?? usualPages[paper.type] ?? 0;
       const [label, byline] = plainNamesOf(paper);
@@ -153,12 +160,14 @@ class FactsCollector {
     return {
       titles,
       contents: wordIndex(titles, this.#adds),
+      texts: this.#texts.finish(),
       adds: this.#adds,
       explains: this.#explains,
       surveys: this.#surveys,
       authors: this.#authors.toRows(),
       notes: this.#notes,
       isReadable: this.#isReadable,
+      roles: this.#roles,
       worldwide: this.#worldwide,
       pages: this.#pages,
       labels: this.#labels,
@@ -168,8 +177,9 @@ class FactsCollector {
   }
 }
 
-function isRead({ status, type }: StoredPaper): boolean {
-  return status === 'full' && !notRead.has(type);
+/** The title, the names and the authors' keywords. */
+function headsOf({ title, titleStatus, shortNames, print }: StoredPaper): string[] {
+  return titleStatus === 'missing' ? [] : [title, ...shortNames, ...(print?.more?.keywords?.split(/[;,]/) ?? [])];
 }
 
 /** People by surname and first initial, which is what all sources print. */

@@ -17,7 +17,12 @@ export async function findMeanings(names: Names, text: string): Promise<readonly
 export async function findSubjects(names: Names, text: string): Promise<readonly [Subject, ...Subject[]]> {
   const [likeliest, ...others] = (await findMeanings(names, text)).map(({ subject }) => subject);
   if (likeliest !== undefined) return [likeliest, ...others];
+  const topics = ((await names.nearestTopics?.(text)) ?? []).map((topic) => `"${topic.text}"`);
+  const advice =
+    topics.length > 0
+      ? `The nearest topics: ${topics.join(', ')}.`
+      : 'Try the name of a paper, system or topic, or words of a title.';
   throw new StemmaError('not-found', `Nothing in this graph is called "${text.slice(0, 80)}".`, {
-    hint: `Try the name of a paper, system or topic, or words of a title. ${fetchAdvice(text)}`.trim(),
+    hint: `${advice} ${fetchAdvice(text)}`.trim(),
   });
 }

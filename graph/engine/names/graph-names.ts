@@ -13,17 +13,18 @@ import { type NamedThing, type NamedThings, nameWeights } from './named-things.t
 import { isLikely, mostMeanings, papersMeant } from './papers-meant.ts';
 import { searchPapers } from './search.ts';
 import { noIndex, type TitleIndex } from './title-index.ts';
-import { leastTitles, manyTitles, mostPapers, TopicMeaning } from './topic-meaning.ts';
+import { mostPapers, TopicMeaning } from './topic-meaning.ts';
 
 const searched = 60;
 /** A longer text is no name; titles are not longer. */
 const mostWords = 40;
 const suggested = 4;
+/** Older titles that must have a word before it is not a paper's own name. */
+const leastTitles = 3;
+/** A phrase is common if this many of the searched titles have it. */
+const manyTitles = 20;
 /** A label that ends with a year or an ellipsis cannot be a topic. */
 const datedOrCut = /(?:\d{4}|\bn\.d\.?-?)[a-z]{0,4}\)?$|…|\.{3}/i;
-
-/** "TALENs" is a topic even if only one title or summary has it. */
-const technicalTerm = /^\p{L}\S*[\p{Lu}\d]\S*$/u;
 
 export class GraphNames implements Names {
   readonly #store: GraphStore;
@@ -46,7 +47,7 @@ export class GraphNames implements Names {
     this.#things = things;
     this.#index = index;
     this.#authors = new AuthorNames(store);
-    this.#topics = new TopicMeaning(index, (words) => this.#papersWith(words));
+    this.#topics = new TopicMeaning(store, index);
   }
 
   async named(text: string): Promise<readonly Meaning[]> {
@@ -78,10 +79,10 @@ export class GraphNames implements Names {
     const whole = this.#things.topicWithHalf(text);
     if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
     // Words that several titles have are a topic rather than one of these papers.
-    const topic = fitting.length === 0 ? [] : await this.#topics.asTopic(text);
+    const topic = fitting.length === 0 ? [] : await this.#topics.asTopic(text, fitting.length);
     if (fitting.length > 0) return topic.length > 0 ? topic : found();
     const misspelt = await this.#misspelt(words);
-    return misspelt.length > 0 ? misspelt : this.#topics.asTopic(text, technicalTerm.test(text) ? 1 : leastTitles);
+    return misspelt.length > 0 ? misspelt : this.#topics.asTopic(text);
   }
 
   async author(text: string): Promise<string | undefined> {
@@ -100,6 +101,10 @@ export class GraphNames implements Names {
     const subjects = await Promise.all(papers.map((paper) => this.#paperSubject(paper)));
     // One that only its id tells from another helps nobody.
     return subjects.filter(({ text: name, papers: [id] }) => name !== id);
+  }
+
+  nearestTopics(text: string): Promise<readonly Subject[]> {
+    return this.#topics.nearest(text);
   }
 
   /** Resolves a concept's name or alias to the paper or topic of that name; without one, to a topic of the concept's papers. */
@@ -134,7 +139,8 @@ export class GraphNames implements Names {
     if (kind === 'topic') {
       const concept = thing.isConcept === true ? ({ concept: true } as const) : {};
       const subject = { text, kind, papers, ...(total > papers.length ? { total } : {}), ...concept };
-      return { subject, isExact: true, weight, year: null };
+      const whole = thing.isConcept === true ? subject : await this.#topics.withKeyWorks(subject, name);
+      return { subject: whole, isExact: true, weight, year: null };
     }
     const known = [...(await this.#store.papers(papers)).values()];
     if (kind === 'paper') return this.#paperMeaning(known[0]!, weight);

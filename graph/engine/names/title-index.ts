@@ -1,20 +1,29 @@
 /** What the words of all titles tell, where they are held: it spares most questions to the store's full text. */
+import type { Subject } from '../../answers/study.ts';
 import { knownWords, papersWithWords } from '../../lineage/facts/title-words.ts';
-import { papersWithPhrase } from '../../lineage/facts/word-forms.ts';
+import { standingFor } from '../../lineage/study/topic-choice.ts';
+import type { TopicFit } from '../../lineage/topics/topic-fit.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
 import { labelIndex } from '../papers/with-labels.ts';
-import { wordsAsTopic } from './topic-papers.ts';
+import { titlesWith } from './match-paper.ts';
+import { topicOfWords } from './topic-papers.ts';
 import { findLabel } from './unique-labels.ts';
 
+export interface FoundTopic extends TopicFit {
+  readonly isCurated: boolean;
+  /** Ids of the papers that match best. */
+  readonly best: (count: number) => readonly string[];
+  /** Ranks its papers, which takes longer than finding them. */
+  readonly papers: () => Promise<Pick<Subject, 'papers' | 'keyWorks'>>;
+}
+
 export interface TitleIndex {
-  /** Papers that some words lead to, the most typical first. */
-  readonly papersOfWords: (text: string) => Promise<readonly string[]>;
+  /** Undefined if no paper has any of the words. */
+  readonly topic: (text: string) => Promise<FoundTopic | undefined>;
   /** Papers whose titles have all words of the text; none when there are more than `most`. */
   readonly papersTitled: (text: string, most: number) => Promise<readonly string[]>;
-  /** Counts the titles that have the phrase in any form of its words. */
-  readonly countPhrase: (text: string) => Promise<number>;
   /** See `findLabel`. */
   readonly labelled: (text: string) => Promise<{ id: string; name: string } | undefined>;
   /** Whether some title has the word. */
@@ -22,34 +31,43 @@ export interface TitleIndex {
 }
 
 export const noIndex: TitleIndex = {
-  papersOfWords: async () => [],
+  topic: async () => undefined,
   papersTitled: async () => [],
-  countPhrase: async () => 0,
   labelled: async () => undefined,
   hasWord: async () => false,
 };
 
-/** Of a graph that is not held: a topic is what has its words. */
+/** Of a graph that is not held: a topic is the most cited papers that have its words in their titles. */
 export function fullTextIndex(store: GraphStore): TitleIndex {
-  const papersOfWords = (text: string) =>
-    store.searchCandidates(searchWords(text), { mode: 'all', limit: papersOfTopic });
-  return { ...noIndex, papersOfWords };
+  const topic = async (text: string): Promise<FoundTopic | undefined> => {
+    const ids = await store.searchCandidates(searchWords(text), { mode: 'all', limit: papersOfTopic });
+    if (ids.length === 0) return undefined;
+    const mentions = titlesWith(text, [...(await store.papers(ids)).values()]);
+    return {
+      mentions,
+      fit: mentions >= minTitles ? 'phrase' : 'none',
+      isCurated: false,
+      best: (count) => ids.slice(0, count),
+      papers: async () => ({ papers: ids }),
+    };
+  };
+  return { ...noIndex, topic };
 }
 
 const papersOfTopic = 40;
+const minTitles = 3;
 
 /** Runs an answer on the arrays as they are now. */
 export type OnWholeGraph = <T>(answer: (loaded: LoadedGraph) => Promise<T>) => Promise<T>;
 
 export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
   return {
-    papersOfWords: (text) => onWhole((loaded) => wordsAsTopic(loaded, text)),
+    topic: (text) => onWhole((loaded) => findTopic(loaded, text)),
     papersTitled: (text, most) =>
       onWhole(async ({ graph, facts }) => {
         const papers = papersWithWords((await facts([])).contents, text);
         return papers.length > most ? [] : Array.from(papers, (paper) => graph.ids.at(paper));
       }),
-    countPhrase: (text) => onWhole(async ({ facts }) => papersWithPhrase((await facts([])).contents, text).length),
     labelled: (text) =>
       onWhole(async (loaded) => {
         const found = findLabel(await labelIndex(loaded), text);
@@ -57,4 +75,21 @@ export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
       }),
     hasWord: (word) => onWhole(async ({ facts }) => knownWords((await facts([])).titles, word).length > 0),
   };
+}
+
+/** So few papers stand for their topic themselves. */
+const fewMembers = 8;
+
+async function findTopic({ graph, facts: factsOf }: LoadedGraph, text: string): Promise<FoundTopic | undefined> {
+  const facts = await factsOf([]);
+  const topic = topicOfWords(graph, facts, text);
+  const members = [...topic.members.keys()];
+  const idsOf = (papers: readonly number[]): string[] => papers.map((paper) => graph.ids.at(paper));
+  const papers = async () => {
+    const key = members.length > fewMembers ? standingFor(graph, facts, topic) : [];
+    return { papers: idsOf([...new Set([...key, ...members])]), ...(key.length > 0 ? { keyWorks: key.length } : {}) };
+  };
+  const { mentions, fit, isCurated } = topic;
+  const best = (count: number) => idsOf(members.slice(0, count));
+  return members.length === 0 ? undefined : { mentions, fit, isCurated, best, papers };
 }

@@ -1,13 +1,11 @@
-/** Which papers make a topic: those that carry its name, or else those that its words lead to. */
+/** Gives every question the papers of its subject. Those of a topic follow from its name, by `graph/lineage/topics`. */
 import type { Subject } from '../../answers/study.ts';
-import { type CitationGraph, timesCited } from '../../lineage/arrays/citation-graph.ts';
-import { mostCited } from '../../lineage/arrays/ranked-papers.ts';
-import { nameKey, namesOfPaper } from '../../lineage/facts/name-index.ts';
-import { areCurated, type PaperFacts, renown } from '../../lineage/facts/paper-facts.ts';
-import { papersWithPhrase } from '../../lineage/facts/word-forms.ts';
-import { carriedTopic } from '../../lineage/similarity/carried-topic.ts';
-import { completeList } from '../../lineage/similarity/complete-list.ts';
-import { topicFromWords } from '../../lineage/similarity/topic-from-words.ts';
+import type { CitationGraph } from '../../lineage/arrays/citation-graph.ts';
+import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
+import { standingFor } from '../../lineage/study/topic-choice.ts';
+import { matchWords } from '../../lineage/topics/match-words.ts';
+import { type Topic, topicOf, topicOfPapers } from '../../lineage/topics/topic.ts';
+import { type TopicFit, topicFit } from '../../lineage/topics/topic-fit.ts';
 import { StemmaError } from '../../model/errors.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { shorten } from '../../model/shorten.ts';
@@ -16,90 +14,21 @@ import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, numberOf } from '../memory/loaded-graph.ts';
 import { findPapers } from './find-papers.ts';
 
-/** A topic that is not a paper's first says less of it. */
-const furtherTopic = 0.4;
-/** A classifier's first keywords are what a paper is about; later ones may only be related. */
-const keyword = { leading: 4, weight: 0.95, laterWeight: 0.7 } as const;
-/** Papers with the topic in their title belong to it, and the best known of them are its landmarks. */
-const titled = { landmarks: 3, landmarkWeight: 0.95, weight: 0.7 } as const;
-/** Papers that stand for words, usually. */
-const fromWords = 40;
-/** Weight from which a paper stands for words by itself: what builds on it builds on the topic. */
-const leastTypical = 0.3;
-
-/** Topics of the last questions: what a name means is asked before each question about it. */
-const remembered = new WeakMap<PaperFacts, Map<string, ReadonlyMap<number, number>>>();
+/** The topics of the last questions: a name is looked up before each question about it. */
+const remembered = new WeakMap<PaperFacts, Map<string, Topic & TopicFit>>();
 export const mostRemembered = 100;
 
-/** Weights up to 1 by paper number; empty when nothing is known under these words. */
-export function topicPapers(
-  graph: CitationGraph,
-  facts: PaperFacts,
-  text: string,
-  most = fromWords,
-): ReadonlyMap<number, number> {
-  const citationCount = (paper: number) => timesCited(graph, paper);
-  const carried = carriedTopic({ ...facts, ids: graph.ids, citationCount }, text);
-  if (carried === undefined) return papersOfWords(graph, facts, text, most);
-  const isCurated = areCurated(facts, carried.papers);
-  const further = (paper: number): number => (isCurated ? furtherTopic : keywordWeight(facts, paper, text));
-  const members = new Map(carried.papers.map((paper) => [paper, carried.isMainOf(paper) ? 1 : further(paper)]));
-  return isCurated ? members : withTitled(members, bestKnownTitled(graph, facts, text, most));
-}
-
-function keywordWeight({ topics }: PaperFacts, paper: number, text: string): number {
-  const leading = namesOfPaper(topics, paper).slice(0, keyword.leading).map(nameKey);
-  return leading.includes(nameKey(text)) ? keyword.weight : keyword.laterWeight;
-}
-
-/** Returns papers whose titles have the phrase in any form, the best known first. */
-function bestKnownTitled(graph: CitationGraph, facts: PaperFacts, text: string, limit: number): number[] {
-  const papers = papersWithPhrase(facts.contents, text).filter((paper) => facts.isReadable[paper] === 1);
-  return mostCited(Uint32Array.from(papers), limit, (paper) => Math.round(renown(graph, facts, paper)), graph.ids);
-}
-
-function withTitled(members: Map<number, number>, papers: readonly number[]): Map<number, number> {
-  papers.forEach((paper, place) => {
-    const weight = place < titled.landmarks ? titled.landmarkWeight : titled.weight;
-    members.set(paper, Math.max(members.get(paper) ?? 0, weight));
-  });
-  return members;
-}
-
-/** The papers that stand for some words, the most typical first; none where the whole graph is not held. */
-export async function wordsAsTopic(loaded: LoadedGraph, text: string): Promise<readonly string[]> {
-  if (loaded.scope !== null) return [];
-  const members = [...topicPapers(loaded.graph, await loaded.facts([]), text)];
-  const typical = members.filter(([, weight]) => weight >= leastTypical).sort((a, b) => b[1] - a[1] || a[0] - b[0]);
-  return typical.map(([paper]) => loaded.graph.ids.at(paper));
-}
-
-function papersOfWords(
-  graph: CitationGraph,
-  facts: PaperFacts,
-  text: string,
-  most: number,
-): ReadonlyMap<number, number> {
-  const topics = remembered.get(facts) ?? new Map<string, ReadonlyMap<number, number>>();
+/** Returns the topic of some words, and how well they fit this graph. It has no members if no paper has any of them. */
+export function topicOfWords(graph: CitationGraph, facts: PaperFacts, text: string): Topic & TopicFit {
+  const topics = remembered.get(facts) ?? new Map<string, Topic & TopicFit>();
   remembered.set(facts, topics);
-  const key = `${most} ${fold(text)}`;
-  const known = topics.get(key);
+  const known = topics.get(fold(text));
   if (known !== undefined) return known;
   if (topics.size === mostRemembered) topics.delete(topics.keys().next().value!);
-  const members = topicOfWords(graph, facts, text, most);
-  topics.set(key, members);
-  return members;
-}
-
-function topicOfWords(graph: CitationGraph, facts: PaperFacts, text: string, most: number): Map<number, number> {
-  const words = facts.contents;
-  const found = topicFromWords(graph, words, text);
-  const named = bestKnownTitled(graph, facts, text, Math.ceil(most / 2));
-  const seeds = found.length > 0 ? found : named.map((paper) => [paper, 1 / named.length] as const);
-  if (seeds.length === 0) return new Map();
-  const ranked = completeList(graph, words, seeds).filter(([paper]) => facts.isReadable[paper] === 1);
-  const best = ranked[0]?.[1] ?? 1;
-  return withTitled(new Map(ranked.slice(0, most).map(([paper, score]) => [paper, (score / best) ** 5])), named);
+  const match = matchWords(graph, facts.texts, text);
+  const topic = { ...topicOf(graph, facts, text, match), ...topicFit(graph, match) };
+  topics.set(fold(text), topic);
+  return topic;
 }
 
 /** Looked at where only a part of the graph is at hand. */
@@ -129,26 +58,53 @@ function nothingStandsFor(text: string): StemmaError {
 }
 
 /**
- * The papers of a subject with weights up to 1. Of a topic they follow from its name, so that nothing is lost on the way.
- * @param most papers of a topic that follows from words alone
+ * Returns any subject as a topic. The members of a paper, an author or a section are its own papers.
  * @throws StemmaError `not-found` for ids that no paper has, and for a subject without papers
  */
+export async function subjectTopic(store: GraphStore, loaded: LoadedGraph, subject: Subject): Promise<Topic> {
+  const { graph } = loaded;
+  if (loaded.scope !== null) {
+    return topicOfPapers((await papersStandingFor(store, subject)).map((id) => numberOf(loaded, id)));
+  }
+  const { text } = nameVariants(subject.text)[0]!;
+  if (subject.kind === 'topic' && subject.concept !== true) {
+    const topic = topicOfWords(graph, await loaded.facts([]), text);
+    if (topic.members.size > 0) return topic;
+  }
+  if (subject.papers.length === 0) throw nothingStandsFor(subject.text);
+  const isCurrent = subject.papers.every((id) => graph.ids.numberOf(id) !== undefined);
+  const ids = isCurrent ? subject.papers : (await findPapers(store, subject.papers)).map(({ id }) => id);
+  const papers = ids.map((id) => numberOf(loaded, id));
+  if (subject.concept !== true) return topicOfPapers(papers);
+  const facts = await loaded.facts([]);
+  return topicOf(graph, facts, text, matchWords(graph, facts.texts, text), papers);
+}
+
+/** Returns the papers that speak of a subject, with weights up to 1. @throws StemmaError as `subjectTopic` */
+export async function topicMembers(
+  store: GraphStore,
+  loaded: LoadedGraph,
+  subject: Subject,
+): Promise<ReadonlyMap<number, number>> {
+  return (await subjectTopic(store, loaded, subject)).members;
+}
+
+/** Returns the members of a subject and, first, the key works among what they cite. @throws StemmaError as `subjectTopic` */
 export async function subjectPapers(
   store: GraphStore,
   loaded: LoadedGraph,
   subject: Subject,
-  most?: number,
 ): Promise<ReadonlyMap<number, number>> {
-  const { kind, text, papers } = subject;
-  if (loaded.scope !== null) {
-    return new Map((await papersStandingFor(store, subject)).map((id) => [numberOf(loaded, id), 1]));
-  }
-  if (kind === 'topic' && subject.concept !== true) {
-    const named = topicPapers(loaded.graph, await loaded.facts([]), nameVariants(text)[0]!.text, most);
-    if (named.size > 0) return named;
-  }
-  if (papers.length === 0) throw nothingStandsFor(text);
-  const isCurrent = papers.every((id) => loaded.graph.ids.numberOf(id) !== undefined);
-  const ids = isCurrent ? papers : (await findPapers(store, papers)).map(({ id }) => id);
-  return new Map(ids.map((id) => [numberOf(loaded, id), 1]));
+  const topic = await subjectTopic(store, loaded, subject);
+  if (topic.isCurated) return topic.members;
+  const key = standingFor(loaded.graph, await loaded.facts([]), topic);
+  return new Map([
+    ...key.map((paper) => [paper, 1] as const),
+    ...[...topic.members].filter(([paper]) => !key.includes(paper)),
+  ]);
+}
+
+/** Returns the one paper that a subject is; null for several, and for a topic with more to it than one paper. */
+export function onlyPaper({ members, isCurated }: Topic): number | null {
+  return isCurated && members.size === 1 ? [...members.keys()][0]! : null;
 }

@@ -1,21 +1,50 @@
 /** Finds the papers that reading lists name, once for each loaded graph. */
+import type { Plan } from '../../answers/study.ts';
+import { groupBy } from '../../model/group-by.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
 import { nextTurn } from '../memory/next-turn.ts';
 
-const cache = new WeakMap<LoadedGraph, ReadonlySet<number>>();
+type Companion = Plan['stages'][number]['papers'][number]['companions'][number];
+
+interface Listed {
+  readonly papers: ReadonlySet<number>;
+  readonly companions: ReadonlyMap<number, readonly Companion[]>;
+}
+
+const cache = new WeakMap<LoadedGraph, Listed>();
 
 export async function listedPapers(store: GraphStore, loaded: LoadedGraph): Promise<ReadonlySet<number>> {
+  return (await readListed(store, loaded)).papers;
+}
+
+/** Returns the links that appear under a paper in the reading lists: the easier article, the talk. */
+export async function companionsOf(store: GraphStore, loaded: LoadedGraph, paper: number): Promise<Companion[]> {
+  const links = (await readListed(store, loaded)).companions.get(paper) ?? [];
+  return [...new Map(links.map((link) => [link.url, link])).values()];
+}
+
+async function readListed(store: GraphStore, loaded: LoadedGraph): Promise<Listed> {
   const cached = cache.get(loaded);
   if (cached !== undefined) return cached;
-  const listed = new Set<number>();
+  const listed = { papers: new Set<number>(), companions: new Map<number, readonly Companion[]>() };
   for (const { id } of await store.lists()) {
     await nextTurn();
-    const ids = (await store.list(id))?.entries.flatMap(({ papers }) => papers) ?? [];
+    const entries = (await store.list(id))?.entries ?? [];
+    const under = groupBy(
+      entries.filter(({ papers }) => papers.length === 0),
+      ({ parent }) => parent,
+    );
     // Entries may name papers by former ids.
-    for (const paper of (await store.resolve(ids)).values()) {
-      const number = loaded.graph.ids.numberOf(paper);
-      if (number !== undefined) listed.add(number);
+    const ids = await store.resolve(entries.flatMap(({ papers }) => papers));
+    for (const { key, papers } of entries) {
+      const links = (under.get(key) ?? []).flatMap(({ kind, links }) =>
+        links.map(({ url, text }) => ({ url, text, kind })),
+      );
+      for (const paper of papers.flatMap((each) => loaded.graph.ids.numberOf(ids.get(each) ?? '') ?? [])) {
+        listed.papers.add(paper);
+        if (links.length > 0) listed.companions.set(paper, [...(listed.companions.get(paper) ?? []), ...links]);
+      }
     }
   }
   cache.set(loaded, listed);

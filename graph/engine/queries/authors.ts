@@ -1,10 +1,11 @@
 /** Who shaped a subject: the people behind its most cited papers. */
 import type { AuthorsAnswer } from '../../answers/comparison.ts';
 import type { Subject } from '../../answers/study.ts';
+import { topicCitations } from '../../lineage/study/topic-choice.ts';
 import { authorshipsOf, authorsOf as peopleOf } from '../../names/authors.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
-import { subjectPapers } from '../names/topic-papers.ts';
+import { subjectTopic } from '../names/topic-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 
@@ -15,8 +16,9 @@ export async function authorsOf(
   loaded: LoadedGraph,
   { of, limit }: { readonly of: Subject; readonly limit: number },
 ): Promise<AuthorsAnswer> {
-  const members = await subjectPapers(store, loaded, of);
-  const worth = (paper: number) => members.get(paper)! * Math.log2(1 + loaded.citationCount(paper));
+  const topic = await subjectTopic(store, loaded, of);
+  const members = topicCitations(loaded.graph, await loaded.facts([]), topic, loaded.citationCount);
+  const worth = (paper: number) => members.get(paper)!.weight * Math.log2(1 + members.get(paper)!.citations);
   const ranked = [...members.keys()].sort((a, b) => worth(b) - worth(a) || a - b).slice(0, mostPapers);
   const papers = await NumberedPapers.fetch(store, loaded, ranked);
   const numbers = new Map(ranked.map((number) => [papers.paper(number).id, number]));

@@ -1,6 +1,6 @@
 /**
- * The whole collection on one picture: the papers that reading lists name, then those most cited in the graph, and the
- * citations among them, each with how much the newer paper builds on the older one.
+ * The whole collection on one picture: the papers that reading lists name, then those most cited in the graph, with a
+ * record or without, and the citations among them, each with how much the newer paper builds on the older one.
  */
 import type { FieldAnswer, FieldQuery } from '../../answers/lineage.ts';
 import { type CitationGraph, paperFlags, recordedPapers, timesCited } from '../../lineage/arrays/citation-graph.ts';
@@ -9,7 +9,7 @@ import { citationsAmong, lineageAmong } from '../../lineage/arrays/lineage-dag.t
 import { mostCitedThenOldest } from '../../lineage/arrays/ranked-papers.ts';
 import { rowStart } from '../../lineage/arrays/walk-rows.ts';
 import { Descent } from '../../lineage/descent/descent.ts';
-import { renown } from '../../lineage/facts/paper-facts.ts';
+import { hasRole, type PaperFacts, renown } from '../../lineage/facts/paper-facts.ts';
 import { transitiveReduction } from '../../lineage/paths/transitive-reduction.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -23,19 +23,24 @@ const rule = 'those of the reading lists first, then those most cited here and w
 /** A collection with fewer papers of its own also shows what several of them cite. */
 const fewPapers = 100;
 const severalCitations = 2;
+const classic = { minCitations: 10, maxShare: 1 / 3 } as const;
 
 export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: FieldQuery): Promise<FieldAnswer> {
   const { graph } = loaded;
   const listed = await listedPapers(store, loaded);
   const firstChoice = query.ids === undefined ? [...listed] : await numbersOf(store, loaded, query.ids);
-  const others = query.ids === undefined ? othersOf(graph, listed) : new Uint32Array();
   const facts = await loaded.facts([]);
-  const cited = (paper: number): number => renown(graph, facts, paper);
-  const first = mostCitedThenOldest(graph, new Uint32Array(firstChoice), query.limit, cited);
-  const numbers = [...first, ...mostCitedThenOldest(graph, others, query.limit - first.length, cited)];
+  const best = (papers: Uint32Array, limit: number): number[] =>
+    mostCitedThenOldest(graph, papers, limit, (paper) => renown(graph, facts, paper));
+  const classics = query.ids === undefined ? classicsOf(graph, facts, listed, query.limit) : [];
+  const others = query.ids === undefined ? othersOf(graph, new Set([...listed, ...classics])) : new Uint32Array();
+  // A list that fits is shown whole; a longer one, such as an export, makes room for the classics.
+  const room = firstChoice.length <= query.limit ? query.limit : query.limit - classics.length;
+  const first = [...best(new Uint32Array(firstChoice), room), ...classics].slice(0, query.limit);
+  const numbers = [...first, ...best(others, query.limit - first.length)];
   const papers = await NumberedPapers.fetch(store, loaded, numbers);
   const shown = numbers.map((number) => ({ paper: papers.paper(number), listed: listed.has(number) }));
-  const total = firstChoice.length + others.length;
+  const total = firstChoice.length + classics.length + others.length;
   return {
     query,
     papers: shown.sort((a, b) => byYearThenId(a.paper, b.paper)),
@@ -43,6 +48,14 @@ export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: Fie
     truncated: numbers.length < total ? { shown: numbers.length, total, rule } : null,
     completeness: completenessOf(papers.all()),
   };
+}
+
+/** Returns the works without a record that are among the most cited of all, the most cited first. */
+function classicsOf(graph: CitationGraph, facts: PaperFacts, listed: ReadonlySet<number>, limit: number): number[] {
+  const cited = identity(graph.paperCount).filter((paper) => timesCited(graph, paper) >= classic.minCitations);
+  return mostCitedThenOldest(graph, cited, limit)
+    .filter((paper) => hasRole(facts, paper, 'citedWork') && !hasRole(facts, paper, 'tool') && !listed.has(paper))
+    .slice(0, classic.maxShare * limit);
 }
 
 /** Papers that no list names: those with a record of their own; in a small collection also what several papers cite. */

@@ -6,7 +6,7 @@ import { compareByAge, topPapers } from '../../lineage/arrays/ranked-papers.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
 import { isWholeField } from '../names/list-names.ts';
-import { subjectPapers } from '../names/topic-papers.ts';
+import { topicMembers } from '../names/topic-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 
 /** The arrays do not say which works are books, so this many of the most cited are read from the store, a batch at a time. */
@@ -41,7 +41,7 @@ export async function mostCitedOf(
 /** The papers whose references count; null for all. One paper stands for itself and the papers that cite it. */
 async function citingPapers(store: GraphStore, loaded: LoadedGraph, { of }: MostCitedQuery): Promise<number[] | null> {
   if (of === undefined || of.kind === 'author' || isWholeField(of.text)) return null;
-  const members = [...(await subjectPapers(store, loaded, of)).keys()];
+  const members = [...(await topicMembers(store, loaded, of)).keys()];
   if (of.kind === 'topic' || of.kind === 'section') return members;
   return [...new Set(members.flatMap((paper) => [paper, ...citersOf(loaded.graph, paper)]))];
 }

@@ -1,13 +1,10 @@
 /** All details of one paper. */
 import type { Listing, PaperDetails } from '../../answers/paper.ts';
-import type { Plan } from '../../answers/study.ts';
 import type { PaperRecord } from '../../model/paper.ts';
 import type { GraphStore, ListLine } from '../../store/graph-store.ts';
 import type { LibraryView } from '../library-view.ts';
 import { findPaper } from '../names/find-papers.ts';
 import { toPaper } from '../papers/to-paper.ts';
-
-type Companion = Plan['stages'][number]['papers'][number]['companions'][number];
 
 /** @throws StemmaError `not-found` */
 export async function paperDetails(
@@ -29,14 +26,6 @@ export async function paperDetails(
     listedIn,
     ...(records === undefined ? {} : { versions: [...records].sort(byYear).map(toVersion) }),
   };
-}
-
-/** Links that stand beside a paper in the reading lists: the easier article, the talk. */
-export async function companionsOf(store: GraphStore, paper: string): Promise<Companion[]> {
-  const links = (await listingsOf(store, paper)).flatMap(({ companions }) =>
-    companions.flatMap(({ kind, links: own }) => own.map(({ url, text }) => ({ url, text, kind }))),
-  );
-  return [...new Map(links.map((link) => [link.url, link])).values()];
 }
 
 async function listingsOf(store: GraphStore, paper: string): Promise<Listing[]> {

@@ -3,9 +3,10 @@ import type { SimilarAnswer } from '../../answers/reading.ts';
 import type { Subject } from '../../answers/study.ts';
 import { similarPapers } from '../../lineage/similarity/similar-papers.ts';
 import { similarToSeveral } from '../../lineage/similarity/similar-to-several.ts';
+import { topicSeeds } from '../../lineage/topics/topic-seeds.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
-import { subjectPapers } from '../names/topic-papers.ts';
+import { subjectTopic } from '../names/topic-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 
@@ -15,7 +16,10 @@ export async function similarTo(
   { of, limit }: { readonly of: Subject; readonly limit: number },
 ): Promise<SimilarAnswer> {
   const { graph } = loaded;
-  const members = [...(await subjectPapers(store, loaded, of))].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
+  const topic = await subjectTopic(store, loaded, of);
+  const members = topic.isCurated
+    ? [...topic.members].sort((a, b) => b[1] - a[1] || a[0] - b[0])
+    : topicSeeds(graph, topic);
   const root = members[0]![0];
   const found =
     members.length === 1

@@ -4,13 +4,13 @@ import type { Subject } from '../../answers/study.ts';
 import { type CitationGraph, unknownYear } from '../../lineage/arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../../lineage/arrays/walk-rows.ts';
 import { Descent } from '../../lineage/descent/descent.ts';
-import { type PaperFacts, pagesOf, renown } from '../../lineage/facts/paper-facts.ts';
+import { type PaperFacts, renown } from '../../lineage/facts/paper-facts.ts';
 import { storyLine } from '../../lineage/main-path/story-line.ts';
-import { longestRead } from '../../lineage/study/study-choice.ts';
+import { topicCitations } from '../../lineage/study/topic-choice.ts';
 import { labelsOf } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
-import { subjectPapers } from '../names/topic-papers.ts';
+import { subjectTopic } from '../names/topic-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
 import { listedPapers } from '../papers/listed-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
@@ -41,18 +41,18 @@ export async function storyOf(
 ): Promise<Story> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
-  const own = await subjectPapers(store, loaded, of);
-  const members = own.size < minPapers && of.concept !== true ? withNeighbours(graph, facts, own) : own;
+  const topic = await subjectTopic(store, loaded, of);
+  const isSmall = topic.isCurated && topic.members.size < minPapers && of.concept !== true;
+  const around = isSmall ? { ...topic, members: withNeighbours(graph, facts, topic.members) } : topic;
+  const members = topicCitations(graph, facts, around, (paper) => renown(graph, facts, paper));
   const listed = await listedPapers(store, loaded);
-  const isLandmark = (paper: number): boolean => listed.has(paper) || landmarks.includes(graph.ids.at(paper));
+  const isLandmark = (paper: number): boolean =>
+    (topic.isCurated && listed.has(paper)) || landmarks.includes(graph.ids.at(paper));
   const worth = new Map(
     [...members]
-      .filter(
-        ([paper]) =>
-          graph.years[paper] !== unknownYear && (own.size === 1 || (pagesOf(facts, paper) ?? 0) <= longestRead),
-      )
-      .map(([paper, weight]) => {
-        const cited = (1 + renown(graph, facts, paper)) * growth ** ((graph.years[paper]! - 2000) / 10);
+      .filter(([paper]) => graph.years[paper] !== unknownYear)
+      .map(([paper, { weight, citations }]) => {
+        const cited = (1 + citations) * growth ** ((graph.years[paper]! - 2000) / 10);
         return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** citationExponent];
       }),
   );

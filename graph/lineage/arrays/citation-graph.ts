@@ -61,6 +61,10 @@ export function citersOf({ citationOffsets, citationSources }: CitationGraph, pa
   return citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
 }
 
+export function isStub({ flags }: Pick<CitationGraph, 'flags'>, paper: number): boolean {
+  return (flags[paper]! & paperFlags.stub) !== 0;
+}
+
 /** The papers that are no stubs, ascending. */
 export function recordedPapers({ flags }: Pick<CitationGraph, 'flags'>): Uint32Array {
   const papers = new Uint32Array(flags.length);

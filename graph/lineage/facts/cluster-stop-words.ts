@@ -11,4 +11,5 @@ improving introduction investigation issues lessons making method methods note n
 practical practice problem problems proceedings proposal report research review revisited simple some status studies study
 survey technique techniques technical theory thesis toward understanding volume work workshop`;
 
+export const grammarWords: ReadonlySet<string> = new Set(grammar.split(/\s+/));
 export const stopWords: ReadonlySet<string> = new Set(`${grammar} ${announcements}`.split(/\s+/));

@@ -2,6 +2,7 @@
 import type { ReaderNotes } from '../../model/paper.ts';
 import { type CitationGraph, timesCited } from '../arrays/citation-graph.ts';
 import type { CompressedRows } from '../arrays/compressed-rows.ts';
+import type { PaperTexts } from '../topics/paper-texts.ts';
 import type { CitationStrength } from './citation-strength.ts';
 import type { NameIndex } from './name-index.ts';
 import type { TitleWords, WordIndex } from './title-words.ts';
@@ -17,6 +18,8 @@ export interface PaperFacts {
   readonly surveys: ReadonlySet<number>;
   /** The words of titles and of what papers added: for finding papers by what they are about. */
   readonly contents: WordIndex;
+  /** Titles, keywords and abstracts: for finding the papers of a topic. */
+  readonly texts: PaperTexts;
   /** The authors of each paper as ascending numbers. */
   readonly authors: CompressedRows;
   readonly notes: ReadonlyMap<number, PaperNotes>;
@@ -25,6 +28,8 @@ export interface PaperFacts {
   readonly strength: CitationStrength;
   /** 1: something that is read as a paper; web pages, software, data and papers known only from citations are not. */
   readonly isReadable: Uint8Array;
+  /** A bit set of `paperRoles`. */
+  readonly roles: Uint8Array;
   /** Citations as the sources count them; 0: unknown. */
   readonly worldwide: Uint32Array;
   /** Length by the printed page range; 0: unknown. */
@@ -32,6 +37,18 @@ export interface PaperFacts {
   /** Hashes of each paper's label, and of its first author's surname with its year. */
   readonly labels: Uint32Array;
   readonly bylines: Uint32Array;
+}
+
+/** `citedWork`: a paper or book that is known only from references. `tool`: it describes software, a data set or a questionnaire. */
+export const paperRoles = { citedWork: 1, book: 2, tool: 4 } as const;
+
+export function hasRole({ roles }: Pick<PaperFacts, 'roles'>, paper: number, role: keyof typeof paperRoles): boolean {
+  return (roles[paper]! & paperRoles[role]) !== 0;
+}
+
+/** Whether it is a paper or a book, with a record or without. */
+export function isWork(facts: Pick<PaperFacts, 'isReadable' | 'roles'>, paper: number): boolean {
+  return facts.isReadable[paper] === 1 || hasRole(facts, paper, 'citedWork');
 }
 
 /** Returns a paper's worldwide citation count, or its count in the graph if that is higher. */

@@ -2,7 +2,7 @@
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { unknownYear } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
-import { type PaperFacts, pagesOf } from '../facts/paper-facts.ts';
+import { hasRole, type PaperFacts, pagesOf } from '../facts/paper-facts.ts';
 import { likeness } from '../similarity/likeness.ts';
 
 const perLevel = 4;
@@ -96,8 +96,18 @@ const wordsPerMinute = { 1: 110, 2: 70, 3: 50 } as const;
 const wordsPerPage = 800;
 const usualWords = 9000;
 
+/** In pages. */
+const longestRead = 60;
+const hoursToConsult = 2;
+
+/** Whether it is a book, or as long as one. A plan gives time to look things up in it, not to read it through. */
+export function isConsulted(facts: Pick<PaperFacts, 'notes' | 'pages' | 'roles'>, paper: number): boolean {
+  return hasRole(facts, paper, 'book') || (pagesOf(facts, paper) ?? 0) > longestRead;
+}
+
 /** Hours to read a paper so that it can be explained, in quarters. */
-export function studyHours(facts: Pick<PaperFacts, 'notes' | 'pages'>, paper: number): number {
+export function studyHours(facts: Pick<PaperFacts, 'notes' | 'pages' | 'roles'>, paper: number): number {
+  if (isConsulted(facts, paper)) return hoursToConsult;
   const { words, level = 2 } = facts.notes.get(paper) ?? {};
   const pages = pagesOf(facts, paper);
   const length = words ?? (pages === undefined ? usualWords : pages * wordsPerPage);

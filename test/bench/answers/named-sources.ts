@@ -2,7 +2,8 @@
 
 import { toFacts } from '../../../graph/engine/memory/load-facts.ts';
 import { Descent } from '../../../graph/lineage/descent/descent.ts';
-import { beforePaper, papersBeforeGoal } from '../../../graph/lineage/study/study-choice.ts';
+import { withFoundations } from '../../../graph/lineage/study/paper-foundations.ts';
+import { papersBeforeGoal } from '../../../graph/lineage/study/study-choice.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { PlainPaper, TitledGraph } from './benchmark-graph.ts';
 import { mean } from './figures.ts';
@@ -89,7 +90,7 @@ export async function planSources(
   const isReadable = Uint8Array.from(titles, (title) => Number(title !== null));
   const facts = { ...toFacts(graph, await knownPapers(graph, [], [])), titles: words, isReadable };
   const found = placed.map(({ paper, references, isSource }) => {
-    const plan = beforePaper(graph, facts, numberOf.get(ids[paper]!)!, { limit: papersBeforeGoal });
+    const plan = withFoundations(graph, facts, numberOf.get(ids[paper]!)!, { limit: papersBeforeGoal });
     const sources = new Set(references.filter((_, at) => isSource[at]).map((place) => numberOf.get(ids[place]!)));
     return plan.filter((each) => sources.has(each.paper)).length;
   });

@@ -7,7 +7,10 @@ import { NameCollector } from '../../../graph/lineage/facts/name-index.ts';
 import { titleWords } from '../../../graph/lineage/facts/title-words.ts';
 import { buildGraph } from '../../../graph/lineage/loading/build-graph.ts';
 import { completeList } from '../../../graph/lineage/similarity/complete-list.ts';
-import { topicFromWords } from '../../../graph/lineage/similarity/topic-from-words.ts';
+import { matchWords } from '../../../graph/lineage/topics/match-words.ts';
+import { PaperTextsCollector } from '../../../graph/lineage/topics/paper-texts.ts';
+import { topicOf } from '../../../graph/lineage/topics/topic.ts';
+import { topicSeeds } from '../../../graph/lineage/topics/topic-seeds.ts';
 import { randomNumbers } from '../data/copying-model.ts';
 import { adjustedMutualInformation } from './agreement-of-partitions.ts';
 import type { TitledGraph } from './benchmark-graph.ts';
@@ -43,6 +46,11 @@ export function findReadingLists(
   const random = randomNumbers(seed);
   const [precision, recall, ten, three]: number[][] = [[], [], [], []];
   const [topicTimes, tenTimes] = [new CpuTimes(), new CpuTimes()];
+  const collector = new PaperTextsCollector(graph.paperCount);
+  for (const [paper, title] of titles.entries()) if (title !== null) collector.add(paper, [title]);
+  const texts = collector.finish();
+  const unlabelled = { topics: new NameCollector().finish(graph.paperCount), notes: new Map() };
+  const seedsOf = (text: string) => topicSeeds(graph, topicOf(graph, unlabelled, text, matchWords(graph, texts, text)));
   for (const survey of surveys) {
     const self = numberOf.get(survey.id);
     const known = survey.references
@@ -54,9 +62,7 @@ export function findReadingLists(
       completeList(graph, words, given).flatMap(([paper]) => (titles[paper] === null || paper === self ? [] : [paper]));
     const hits = (found: readonly number[], most: number) =>
       found.slice(0, most).filter((paper) => wanted.has(paper)).length;
-    const found = topicTimes.measure(() =>
-      complete(topicFromWords(graph, words, survey.title).filter(([paper]) => paper !== self)),
-    );
+    const found = topicTimes.measure(() => complete(seedsOf(survey.title).filter(([paper]) => paper !== self)));
     precision!.push(hits(found, 20) / 20);
     recall!.push(hits(found, 100) / wanted.size);
     const shuffled = [...wanted].map((paper) => ({ paper, key: random() })).sort((a, b) => a.key - b.key);

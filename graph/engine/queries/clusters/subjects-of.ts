@@ -1,7 +1,7 @@
 /** Which subjects one subject falls into: a topic, a section of a list, an author's work, or what lies around a paper. */
 import type { Cluster, ClustersAnswer, ClustersQuery } from '../../../answers/clusters.ts';
 import type { Subject } from '../../../answers/study.ts';
-import { type CitationGraph, paperFlags } from '../../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, isStub } from '../../../lineage/arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../../../lineage/arrays/walk-rows.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
@@ -11,8 +11,7 @@ import { completenessOf } from '../../papers/completeness.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { type SubjectPart, subjectParts, withPapers } from './subject-parts.ts';
 
-/** Papers looked at: more of a topic that follows from words alone have little to do with it. */
-const most = { fromWords: 120, all: 2000 } as const;
+const maxPapers = 2000;
 const keyPapers = 3;
 
 export async function subjectsOf(
@@ -22,8 +21,8 @@ export async function subjectsOf(
 ): Promise<ClustersAnswer> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
-  const members = [...(await subjectPapers(store, loaded, query.of, most.fromWords)).keys()];
-  const papers = (members.length === 1 ? around(graph, facts, members[0]!) : members).slice(0, most.all);
+  const members = [...(await subjectPapers(store, loaded, query.of)).keys()];
+  const papers = (members.length === 1 ? around(graph, facts, members[0]!) : members).slice(0, maxPapers);
   const fetched = await NumberedPapers.fetch(store, loaded, papers);
   const found = await subjectParts(store, loaded, facts, papers, query);
   const parts = found.parts.length > 1 ? found.parts : [undivided(loaded, query.of, papers)];
@@ -54,10 +53,6 @@ export async function subjectsOf(
     },
     completeness: completenessOf(fetched.all()),
   };
-}
-
-function isStub({ flags }: CitationGraph, paper: number): boolean {
-  return (flags[paper]! & paperFlags.stub) !== 0;
 }
 
 /** The paper, what it builds on and what builds on it. */

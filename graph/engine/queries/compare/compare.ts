@@ -6,14 +6,16 @@ import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { hasWords } from '../../../lineage/facts/title-words.ts';
 import { likeness } from '../../../lineage/similarity/likeness.ts';
 import { commonGround } from '../../../lineage/study/common-ground.ts';
-import { ofTopic, standIns } from '../../../lineage/study/study-choice.ts';
+import { standIns } from '../../../lineage/study/study-choice.ts';
 import { studyHours } from '../../../lineage/study/study-order.ts';
+import { ofTopic, standingFor } from '../../../lineage/study/topic-choice.ts';
+import type { Topic } from '../../../lineage/topics/topic.ts';
 import { labelOf, labelsOf } from '../../../model/paper-label.ts';
 import { summaryInWords } from '../../../model/summary.ts';
 import type { System } from '../../../model/system.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
-import { subjectPapers } from '../../names/topic-papers.ts';
+import { onlyPaper, subjectTopic } from '../../names/topic-papers.ts';
 import { completenessOf } from '../../papers/completeness.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { stepInWords } from '../../papers/why-descent.ts';
@@ -38,7 +40,7 @@ export async function compareSubjects(
 ): Promise<Comparison> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
-  const [ofFirst, ofSecond] = [await subjectPapers(store, loaded, of), await subjectPapers(store, loaded, and)];
+  const [ofFirst, ofSecond] = [await subjectTopic(store, loaded, of), await subjectTopic(store, loaded, and)];
   const first = mostTypical(graph, facts, ofFirst, ofSecond);
   const second = mostTypical(graph, facts, ofSecond, ofFirst);
   const older = commonGround(graph, facts, [first, second], 'references');
@@ -90,18 +92,16 @@ export async function compareSubjects(
  * What to read of a subject. Of a topic that is compared with one paper: without that paper, and what is most like it first, so that
  * vector clocks beside Lamport's begin with what they make of them.
  */
-function mostTypical(
-  graph: CitationGraph,
-  facts: PaperFacts,
-  members: ReadonlyMap<number, number>,
-  others: ReadonlyMap<number, number>,
-): number[] {
-  if (members.size === 1) return [...members.keys()];
-  const chosen = ofTopic(graph, facts, members, { limit: typical }).map(({ paper }) => paper);
-  const [other] = others.keys();
-  if (others.size !== 1) return chosen;
+function mostTypical(graph: CitationGraph, facts: PaperFacts, topic: Topic, others: Topic): number[] {
+  const [only, other] = [onlyPaper(topic), onlyPaper(others)];
+  if (only !== null) return [only];
+  const ranked = topic.isCurated
+    ? ofTopic(graph, facts, topic, { limit: typical }).map(({ paper }) => paper)
+    : standingFor(graph, facts, topic);
+  const chosen = (ranked.length > 0 ? ranked : [...topic.members.keys()]).slice(0, typical);
+  if (other === null) return chosen;
   const own = chosen.filter((paper) => paper !== other);
-  return own.sort((a, b) => likeness(graph, facts, b, other!) - likeness(graph, facts, a, other!) || a - b);
+  return own.sort((a, b) => likeness(graph, facts, b, other) - likeness(graph, facts, a, other) || a - b);
 }
 
 async function between(
@@ -131,7 +131,7 @@ function readingFor(
   { of, and, onBoth }: { readonly of: Subject; readonly and: Subject; readonly onBoth: readonly number[] },
 ): ToRead[] {
   const typicalOnes = [...new Set(sides)].filter((paper) => paper !== undefined).sort((a, b) => a - b);
-  const easier = standIns(graph, facts, new Map(typicalOnes.map((paper) => [paper, 1])));
+  const easier = standIns(graph, facts, typicalOnes);
   const toRead = typicalOnes.map((paper): ToRead => {
     const easy = easier.get(paper);
     return easy === undefined ? { paper } : { paper: easy, insteadOf: paper };

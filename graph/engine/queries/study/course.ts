@@ -3,13 +3,13 @@
  * every unit, and fills time that the list leaves over with related papers.
  */
 import type { Material } from '../../../answers/study.ts';
-import { type PaperFacts, pagesOf, renown } from '../../../lineage/facts/paper-facts.ts';
+import { type PaperFacts, renown } from '../../../lineage/facts/paper-facts.ts';
 import { knownWords, titleHas } from '../../../lineage/facts/title-words.ts';
 import { completeList } from '../../../lineage/similarity/complete-list.ts';
 import { isRetelling } from '../../../lineage/similarity/likeness.ts';
 import { fillCourse } from '../../../lineage/study/course-choice.ts';
-import { isWorthReading, longestRead } from '../../../lineage/study/study-choice.ts';
-import { studyHours, studyOrder } from '../../../lineage/study/study-order.ts';
+import { isWorthReading } from '../../../lineage/study/study-choice.ts';
+import { isConsulted, studyHours, studyOrder } from '../../../lineage/study/study-order.ts';
 import { scholarlyKinds } from '../../../model/reading-list.ts';
 import type { GraphStore, ListLine } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
@@ -111,13 +111,13 @@ async function entriesByPaper(
 }
 
 /** Returns the subject's papers that are left to read, best first. A listed paper needs no record of its own. */
-function ownPapers({ facts, members, known, worthOf }: Course, entryOf: ReadonlyMap<number, ListLine>): number[] {
+function ownPapers({ facts, topic, known, worthOf }: Course, entryOf: ReadonlyMap<number, ListLine>): number[] {
   const isReadable = (paper: number): boolean => {
     const kind = entryOf.get(paper)?.kind;
     if (kind === undefined) return isWorthReading(facts, paper);
-    return kind !== 'book' && kind !== 'thesis' && (pagesOf(facts, paper) ?? 0) <= longestRead;
+    return kind !== 'book' && kind !== 'thesis' && !isConsulted(facts, paper);
   };
-  const all = [...new Set([...members.keys(), ...entryOf.keys()])].filter((paper) => !known.has(paper));
+  const all = [...new Set([...topic.members.keys(), ...entryOf.keys()])].filter((paper) => !known.has(paper));
   // A section of books is read all the same.
   return (all.some(isReadable) ? all.filter(isReadable) : all)
     .sort((a, b) => worthOf(b) - worthOf(a) || a - b)

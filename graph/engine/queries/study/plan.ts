@@ -4,20 +4,15 @@
  */
 
 import type { Material, Plan, Subject } from '../../../answers/study.ts';
-import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, recordedPapers } from '../../../lineage/arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../../../lineage/arrays/walk-rows.ts';
-import { findName } from '../../../lineage/facts/name-index.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
+import { withFoundations } from '../../../lineage/study/paper-foundations.ts';
 import { planTree, stageTrees } from '../../../lineage/study/plan-tree.ts';
-import {
-  beforePaper,
-  ofTopic,
-  papersBeforeGoal,
-  type StudyOptions,
-  type StudyPaper,
-} from '../../../lineage/study/study-choice.ts';
-import { isNeeded, studyHours, studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
+import { papersBeforeGoal, type StudyPaper } from '../../../lineage/study/study-choice.ts';
+import { isConsulted, isNeeded, studyHours, studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
 import { affordable, evenWeeks, type StudyTime, studyWeeks } from '../../../lineage/study/study-weeks.ts';
+import { ofTopic, papersOfTopic, type TopicOptions } from '../../../lineage/study/topic-choice.ts';
 import { labelOf } from '../../../model/paper-label.ts';
 import type { System } from '../../../model/system.ts';
 import { nameVariants } from '../../../questions/names.ts';
@@ -25,11 +20,10 @@ import type { GraphStore } from '../../../store/graph-store.ts';
 import { type LoadedGraph, numberOf, scopeIfAny } from '../../memory/loaded-graph.ts';
 import { findPapers, papersIfThere } from '../../names/find-papers.ts';
 import { systemsByPaper } from '../../names/known-systems.ts';
-import { subjectPapers, typicalPaper } from '../../names/topic-papers.ts';
+import { onlyPaper, subjectTopic, typicalPaper } from '../../names/topic-papers.ts';
 import { completenessOf } from '../../papers/completeness.ts';
-import { listedPapers } from '../../papers/listed-papers.ts';
+import { companionsOf, listedPapers } from '../../papers/listed-papers.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
-import { companionsOf } from '../paper.ts';
 import { courseFor } from './course.ts';
 import { PlanOrigins } from './plan-origins.ts';
 import { stageTitles, type TopicQuestions } from './stage-titles.ts';
@@ -56,12 +50,6 @@ export interface PlanHelp {
   readonly questions?: TopicQuestions | undefined;
 }
 
-/** Papers of a plan, the goal not counted. */
-const planned = {
-  beforePaper: { limit: papersBeforeGoal },
-  ofTopic: { limit: 9, least: 7 },
-  ofWords: { limit: 7 },
-} as const;
 const maxStages = 3;
 
 /** A paper's number, a talk or an article. */
@@ -77,10 +65,10 @@ export async function planFor(
   const { graph } = loaded;
   const facts = await loaded.facts([]);
   const wishes = await wishesOf(store, loaded, query);
-  const isCourse = query.of.kind === 'section' && wishes.members.size > 1;
+  const isCourse = query.of.kind === 'section' && wishes.topic.members.size > 1;
   const { goal, chosen, left, stages } = isCourse
     ? await courseFor(store, loaded, nameVariants(query.of.text)[0]!.text, wishes)
-    : syllabusFor(graph, facts, query.of, wishes, systems);
+    : syllabusFor(graph, facts, wishes, systems);
   const all = goal === null ? stages : [...stages, { papers: [goal], materials: [] }];
   const whole = all.flatMap((stage) => stage.papers);
   const tree = isCourse
@@ -92,7 +80,7 @@ export async function planFor(
     : planTree(graph, facts, whole, new Set([...wishes.known, ...insteads(chosen)]));
   const papers = await NumberedPapers.fetch(store, loaded, [...whole, ...tree.basis, ...left, ...insteads(chosen)]);
   const origins = await PlanOrigins.load(store, { graph, facts, papers, tree });
-  const reasons = await StudyReasons.load(store, papers, { goal, chosen });
+  const reasons = await StudyReasons.load(store, papers, facts, { goal, chosen, topic: wishes.topic });
   const needs = needsWithin(graph, facts, whole);
   const titles = await stageTitles(
     store,
@@ -113,10 +101,11 @@ export async function planFor(
     paper: papers.paper(paper),
     hours: hoursOf(paper),
     why: reasons.of(paper),
+    ...(isConsulted(facts, paper) ? { consult: true as const } : {}),
     needs: papers.ids(needs.get(paper)!),
     ...origins.of(paper),
     listed: wishes.listed.has(paper),
-    companions: await companionsOf(store, papers.id(paper)),
+    companions: await companionsOf(store, loaded, paper),
   });
   const toStage = async ({ title, materials, papers: own }: SyllabusStage, at: number) => ({
     title: title ?? titles[at]!,
@@ -145,7 +134,7 @@ export async function planFor(
 async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery): Promise<StudyWishes> {
   const known = await papersIfThere(store, query.known ?? []);
   return {
-    members: await subjectPapers(store, loaded, query.of),
+    topic: await subjectTopic(store, loaded, query.of),
     known: new Set(known.flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? [])),
     included: (await findPapers(store, query.include?.map(typicalPaper) ?? [])).map(({ id }) => numberOf(loaded, id)),
     listed: await listedPapers(store, loaded),
@@ -158,28 +147,34 @@ async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery
 function syllabusFor(
   graph: CitationGraph,
   facts: PaperFacts,
-  of: Subject,
-  { members, known, included, listed, time, more }: StudyWishes,
+  { topic, known, included, listed, time, more }: StudyWishes,
   systems: readonly System[],
 ): Syllabus {
-  const goal = members.size === 1 ? [...members.keys()][0]! : null;
+  const goal = onlyPaper(topic);
   const counts = systemsByPaper(systems);
   const systemsOn = (paper: number): number => counts.get(graph.ids.at(paper)) ?? 0;
-  const choose = (options: StudyOptions) =>
-    goal === null ? ofTopic(graph, facts, members, options) : beforePaper(graph, facts, goal, options);
-  const choice = chooseWith(choose, { ...sizeOf(facts, of, goal), known, systemsOn, listed }, more);
+  const choose = (options: TopicOptions) =>
+    goal === null ? ofTopic(graph, facts, topic, options) : withFoundations(graph, facts, goal, options);
+  const limit = goal === null ? papersOfTopic[topic.isCurated ? 'curated' : 'other'] : papersBeforeGoal;
+  // An export lists all its records, which says nothing for any of them.
+  const preferred = 2 * listed.size < recordedPapers(graph).length ? { listed } : {};
+  const choice = chooseWith(choose, { limit, known, systemsOn, ...preferred }, more);
   const named = included.filter((paper) => paper !== goal);
   const optional = choice.filter(({ paper }) => !named.includes(paper));
   const fitting = affordable(optional, goal === null ? named : [...named, goal], time, (paper) =>
     studyHours(facts, paper),
   );
-  const chosen = [...named.map((paper) => ({ paper, worth: 0 })), ...fitting.chosen];
-  const order = studyOrder(
-    graph,
-    facts,
-    chosen.map(({ paper }) => paper),
-  );
-  const stages = studyStages(graph, facts, order, maxStages).map((papers) => ({ papers, materials: [] }));
+  const chosen: StudyPaper[] = [...named.map((paper) => ({ paper, worth: 0 })), ...fitting.chosen];
+  // Labelled papers have levels of difficulty, which place an overview better.
+  const partOf = ({ part }: StudyPaper) => (topic.isCurated ? undefined : part);
+  const papersOf = (part: StudyPaper['part']): number[] =>
+    chosen.flatMap((each) => (partOf(each) === part ? each.paper : []));
+  const middle = studyStages(graph, facts, studyOrder(graph, facts, papersOf(undefined)), maxStages);
+  const stages = [
+    { title: 'An overview to begin with', papers: papersOf('overview') },
+    ...middle.map((papers) => ({ papers })),
+    { title: 'Where it stands now', papers: papersOf('recent') },
+  ].flatMap((stage) => (stage.papers.length === 0 ? [] : { ...stage, materials: [] }));
   return { goal, chosen, left: fitting.left.map(({ paper }) => paper), stages };
 }
 
@@ -187,15 +182,10 @@ function withWeek(material: Material, weeks: readonly (readonly Item[])[]): Mate
   return weeks.length === 0 ? material : { ...material, week: 1 + weeks.findIndex((week) => week.includes(material)) };
 }
 
-function sizeOf(facts: PaperFacts, of: Subject, goal: number | null): Pick<StudyOptions, 'limit' | 'least'> {
-  if (goal !== null) return planned.beforePaper;
-  return of.concept === true || isCarried(facts, of) ? planned.ofTopic : planned.ofWords;
-}
-
 /** What was chosen without `more` stays, so that a plan only grows. */
 function chooseWith(
-  choose: (options: StudyOptions) => StudyPaper[],
-  options: StudyOptions & { readonly known: ReadonlySet<number> },
+  choose: (options: TopicOptions) => StudyPaper[],
+  options: TopicOptions,
   more: number,
 ): StudyPaper[] {
   const usual = choose(options);
@@ -203,11 +193,6 @@ function chooseWith(
   const has = new Set(usual.map(({ paper }) => paper));
   const wider = choose({ ...options, limit: options.limit + more, isGenerous: true });
   return [...usual, ...wider.filter(({ paper }) => !has.has(paper)).slice(0, more)];
-}
-
-/** Topics that papers carry are surer than those that follow from words. */
-function isCarried(facts: PaperFacts, { kind, text }: Subject): boolean {
-  return kind !== 'topic' || findName(facts.topics, text).length > 0;
 }
 
 function timeOf({ weeks, hours }: PlanQuery): StudyTime {

@@ -3,11 +3,12 @@ import type { PrerequisitesAnswer, PrerequisitesQuery, Reasons } from '../../../
 import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
 import { rowHolds } from '../../../lineage/arrays/compressed-rows.ts';
 import { walkRows } from '../../../lineage/arrays/walk-rows.ts';
+import { withFoundations } from '../../../lineage/study/paper-foundations.ts';
 import { explain, type Why } from '../../../lineage/study/prerequisites-why.ts';
-import { beforePaper, beforeTopic } from '../../../lineage/study/study-choice.ts';
+import { beforeTopic } from '../../../lineage/study/topic-choice.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
-import { subjectPapers } from '../../names/topic-papers.ts';
+import { onlyPaper, subjectTopic } from '../../names/topic-papers.ts';
 import { completenessOf } from '../../papers/completeness.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { byYearThenId } from '../../papers/paper-order.ts';
@@ -24,12 +25,14 @@ export async function prerequisitesOf(
 ): Promise<PrerequisitesAnswer> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
-  const members = await subjectPapers(store, loaded, query.of);
-  const goal = members.size === 1 ? [...members.keys()][0]! : null;
+  const topic = await subjectTopic(store, loaded, query.of);
+  const goal = onlyPaper(topic);
   const { limit } = query;
   const chosen =
-    goal === null ? beforeTopic(graph, facts, members, { limit }) : beforePaper(graph, facts, goal, { limit });
-  const roots = [...members]
+    goal === null
+      ? beforeTopic(graph, facts, topic, limit)
+      : withFoundations(graph, facts, goal, { limit }).slice(0, limit);
+  const roots = [...topic.members]
     .sort((a, b) => b[1] - a[1] || a[0] - b[0])
     .slice(0, typical)
     .map(([paper]) => paper);
@@ -40,7 +43,7 @@ export async function prerequisitesOf(
     ...why.flatMap(papersOf),
     ...chosen.flatMap(({ paper, insteadOf }) => [paper, ...(insteadOf === undefined ? [] : [insteadOf])]),
   ]);
-  const says = await StudyReasons.load(store, papers, { goal, chosen });
+  const says = await StudyReasons.load(store, papers, facts, { goal, chosen, topic });
   const support = supportAmong(graph, numbers);
   const related = relatedPapers(graph, roots, numbers, query.relatedLimit);
   const beside = await NumberedPapers.fetch(store, loaded, related);

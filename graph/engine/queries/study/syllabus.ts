@@ -2,6 +2,7 @@
 import type { Material } from '../../../answers/study.ts';
 import type { StudyPaper } from '../../../lineage/study/study-choice.ts';
 import type { StudyTime } from '../../../lineage/study/study-weeks.ts';
+import type { Topic } from '../../../lineage/topics/topic.ts';
 
 export interface Syllabus {
   /** The paper that the plan leads to; it is in no stage. */
@@ -21,8 +22,7 @@ export interface SyllabusStage {
 
 /** What the reader asked for, by paper number. */
 export interface StudyWishes {
-  /** The papers of the subject, with weights up to 1. */
-  readonly members: ReadonlyMap<number, number>;
+  readonly topic: Topic;
   readonly known: ReadonlySet<number>;
   /** Planned whatever time they take. */
   readonly included: readonly number[];

@@ -99,7 +99,9 @@ describe('a plan', () => {
 
   it('has stages that are called by the question they answer', async () => {
     const engine = await engineOnSmallGraph();
-    const { stages } = await engine.plan({ of: (await engine.subjects('consensus'))[0] });
+    // What the topic's papers cite from other topics is known already.
+    const known = ['doi:10.1145/359545.359563', 'title:00000000000000c1'];
+    const { stages } = await engine.plan({ of: (await engine.subjects('consensus'))[0], known });
     expect(stages.map(({ title }) => title)).toEqual(['How do machines agree?']);
   });
 

@@ -5,9 +5,10 @@ import type { PaperFacts } from '../../../../graph/lineage/facts/paper-facts.ts'
 import { titleWords, wordIndex } from '../../../../graph/lineage/facts/title-words.ts';
 import { planTree } from '../../../../graph/lineage/study/plan-tree.ts';
 import { readingNeed } from '../../../../graph/lineage/study/reading-need.ts';
-import { beforePaper, ofTopic, type StudyOptions } from '../../../../graph/lineage/study/study-choice.ts';
+import { beforePaper } from '../../../../graph/lineage/study/study-choice.ts';
 import { studyHours, studyOrder, studyStages } from '../../../../graph/lineage/study/study-order.ts';
 import { affordable, studyWeeks } from '../../../../graph/lineage/study/study-weeks.ts';
+import { ofTopic, type TopicOptions } from '../../../../graph/lineage/study/topic-choice.ts';
 import type { ReaderNotes } from '../../../../graph/model/paper.ts';
 import { type Drawing, draw, nameIndexOf, numberOf } from '../../../support/graphs.ts';
 
@@ -58,9 +59,18 @@ function factsOf(
     strength,
     worldwide: new Uint32Array(graph.paperCount),
     pages: new Uint16Array(graph.paperCount),
+    roles: new Uint8Array(graph.paperCount),
     isReadable: Uint8Array.from(graph.ids, (id) => (id === 'web' ? 0 : 1)),
   };
 }
+
+const labelled = (members: ReadonlyMap<number, number>) => ({
+  members,
+  about: members,
+  breadth: 0,
+  isCurated: true,
+  isOnTools: false,
+});
 
 const hardAndEasy: Readonly<Record<string, ReaderNotes>> = {
   agreement: { level: 3, topics: ['consensus'] },
@@ -104,7 +114,7 @@ describe('what to read of a topic', () => {
       [numberOf(graph, 'kin'), 1],
       [numberOf(graph, 'raft'), 1],
     ]);
-    const [first] = ofTopic(graph, factsOf(graph), members, { limit: 3 });
+    const [first] = ofTopic(graph, factsOf(graph), labelled(members), { limit: 3 });
     expect(graph.ids.at(first!.paper)).toBe('raft');
   });
 });
@@ -126,11 +136,16 @@ describe('what belongs to every plan of a topic', () => {
   });
   const at = (id: string) => numberOf(graph, id);
   const members = new Map([...known, 'plain', 'survey'].map((id) => [at(id), 1]));
-  const chosen = (options: Partial<StudyOptions> = {}) =>
-    ofTopic(graph, factsOf(graph, {}, new CitationStrength(graph)), new Map([...members, [at('root'), 0.4]]), {
-      limit: 4,
-      ...options,
-    }).map(({ paper }) => graph.ids.at(paper));
+  const chosen = (options: Partial<TopicOptions> = {}) =>
+    ofTopic(
+      graph,
+      factsOf(graph, {}, new CitationStrength(graph)),
+      labelled(new Map([...members, [at('root'), 0.4]])),
+      {
+        limit: 4,
+        ...options,
+      },
+    ).map(({ paper }) => graph.ids.at(paper));
 
   it('is its overview, which nobody cites, and the foundation that most of its papers cite', () => {
     expect(chosen()).toEqual(expect.arrayContaining(['survey', 'root']));
@@ -227,7 +242,9 @@ describe('the time of a plan', () => {
       [0, { words: 6600, level: 1 }],
       [1, { words: 6000, level: 3 }],
     ]);
-    expect([studyHours({ pages: [], notes }, 0), studyHours({ pages: [], notes }, 1)]).toEqual([1, 2]);
+    expect([studyHours({ pages: [], roles: [], notes }, 0), studyHours({ pages: [], roles: [], notes }, 1)]).toEqual([
+      1, 2,
+    ]);
   });
 
   it('keeps the goal, and goes to what is worth most for its hours', () => {

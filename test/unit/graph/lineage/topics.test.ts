@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { stem, titleWords, wordIndex } from '../../../../graph/lineage/facts/title-words.ts';
 import { completeList } from '../../../../graph/lineage/similarity/complete-list.ts';
 import { similarToSeveral } from '../../../../graph/lineage/similarity/similar-to-several.ts';
-import { topicFromWords } from '../../../../graph/lineage/similarity/topic-from-words.ts';
+import { matchWords } from '../../../../graph/lineage/topics/match-words.ts';
+import { PaperTextsCollector } from '../../../../graph/lineage/topics/paper-texts.ts';
+import { topicSeeds } from '../../../../graph/lineage/topics/topic-seeds.ts';
 import { draw, numberOf } from '../../../support/graphs.ts';
 
 /** Two groups that share no citation; the seminal paper of the first does not have its word in its title. */
@@ -30,9 +32,15 @@ const titleOf: Readonly<Record<string, string>> = {
 const titles = wordIndex(titleWords([...graph.ids].map((id) => titleOf[id]!)));
 const idsOf = (papers: readonly (readonly [number, number])[]) => papers.map(([paper]) => graph.ids.at(paper));
 
+function seedsOf(among: typeof graph, title: (id: string) => string, words: string) {
+  const texts = new PaperTextsCollector(among.paperCount);
+  for (const [paper, id] of [...among.ids].entries()) texts.add(paper, [title(id)]);
+  return topicSeeds(among, { about: new Map(matchWords(among, texts.finish(), words).ranked) });
+}
+
 describe('a topic given in words', () => {
   it('has the papers called so and those that they cite, and nothing of another subject', () => {
-    const found = topicFromWords(graph, titles, 'vector clock');
+    const found = seedsOf(graph, (id) => titleOf[id]!, 'vector clock');
     expect(idsOf(found)).toEqual(expect.arrayContaining(['clock1', 'clock2', 'clock3', 'seminal']));
     expect(idsOf(found).filter((id) => id!.startsWith('store'))).toEqual([]);
     expect(found.reduce((sum, [, weight]) => sum + weight, 0)).toBeCloseTo(1, 12);
@@ -50,13 +58,13 @@ describe('a topic given in words', () => {
       ],
     }).graph;
     const name = (id: string) => (id.startsWith('hard') ? 'Challenges ahead' : `${id.replace(/\d/, '')} ${id}`);
-    const [first] = topicFromWords(mixed, wordIndex(titleWords([...mixed.ids].map(name))), 'clock challenges');
+    const [first] = seedsOf(mixed, name, 'clock challenges');
     expect(mixed.ids.at(first![0])).toMatch(/^clock/);
   });
 
   it('is empty for words that no title has', () => {
-    expect(topicFromWords(graph, titles, 'quantum gravity')).toEqual([]);
-    expect(topicFromWords(graph, titles, '')).toEqual([]);
+    expect(seedsOf(graph, (id) => titleOf[id]!, 'quantum gravity')).toEqual([]);
+    expect(seedsOf(graph, (id) => titleOf[id]!, '')).toEqual([]);
   });
 });
 

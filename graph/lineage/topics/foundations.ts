@@ -1,0 +1,104 @@
+/**
+ * Ranks the works of a topic by how much more often than chance its papers cite them, toward older ones. A work needs no record:
+ * the classics of a field are mostly books, or older than its records.
+ */
+import { type CitationGraph, referenceCount, referencesOf, timesCited, unknownYear } from '../arrays/citation-graph.ts';
+import { type PaperWeight, withSums } from '../arrays/weighted-papers.ts';
+import { isWork, type PaperFacts, renown } from '../facts/paper-facts.ts';
+import type { Topic } from './topic.ts';
+
+export interface TopicWork {
+  readonly paper: number;
+  /** Members that cite it. */
+  readonly citedBy: number;
+  /** From 0 to 1: how far it is on this topic, by its own words or by who cites it. */
+  readonly belonging: number;
+  /** Its citations from members beyond chance, by their weights; above 0 for every member. */
+  readonly standing: number;
+}
+
+/** What a member's own words add: enough to rank members that nobody cites. */
+const ownWeight = 0.1;
+/** Works beyond these are cited too seldom to matter. */
+const maxCited = 500;
+/** The works whose share of citations from the topic says what share is high. */
+const leading = 10;
+
+/** A work that is so many years older than the topic's usual one counts twice as a foundation; more years than `maxAge` do not count. */
+const doublingYears = 30;
+const maxAge = 20;
+/** The logarithm of the mentions of a usual reference. */
+const usualEmphasis = 1.5;
+
+const ranked = new WeakMap<Topic, readonly TopicWork[]>();
+
+/** Returns the members and the works that they cite most, the highest standing first. */
+export function topicWorks(graph: CitationGraph, facts: PaperFacts, topic: Topic): readonly TopicWork[] {
+  if (!ranked.has(topic)) ranked.set(topic, rankWorks(graph, facts, topic));
+  return ranked.get(topic)!;
+}
+
+function rankWorks(graph: CitationGraph, facts: PaperFacts, topic: Topic): TopicWork[] {
+  const excess = new Map(citedBeyondChance(graph, facts, topic));
+  const papers = [...new Set([...excess.keys(), ...topic.members.keys()])];
+  const counts = withSums(graph, (sums) => {
+    for (const member of topic.members.keys()) sums.addRow(graph.referenceOffsets, graph.referenceTargets, member, 1);
+    return papers.map((paper) => sums.weights[paper]!);
+  });
+  const shares = papers.map((paper, at) => counts[at]! / (timesCited(graph, paper) + 2));
+  const highShare = Math.max(Number.MIN_VALUE, ...shares.slice(0, leading));
+  return papers
+    .map((paper, at) => {
+      const about = topic.about.get(paper) ?? 0;
+      const own = ownWeight * about * Math.log2(2 + renown(graph, facts, paper));
+      const belonging = topic.isCurated ? about : Math.max(about, Math.min(1, shares[at]! / highShare));
+      return { paper, citedBy: counts[at]!, belonging, standing: (excess.get(paper) ?? 0) + own };
+    })
+    .sort((a, b) => b.standing - a.standing || a.paper - b.paper);
+}
+
+function citedBeyondChance(graph: CitationGraph, facts: PaperFacts, { members, breadth }: Topic): PaperWeight[] {
+  return withSums(graph, (votes) => {
+    let voters = 0;
+    for (const [member, weight] of members) {
+      if (referenceCount(graph, member) > 0) voters += weight;
+      for (const cited of referencesOf(graph, member)) votes.add(cited, weight * emphasis(facts, member, cited));
+    }
+    // A topic that is most of the collection has no background to stand out from.
+    const chance = ((1 - breadth) * voters) / countCiting(graph);
+    const { weights } = votes;
+    for (const paper of votes.papers) {
+      weights[paper] = isWork(facts, paper) ? Math.max(0, weights[paper]! - chance * timesCited(graph, paper)) : 0;
+    }
+    return votes.heaviest(graph, maxCited);
+  });
+}
+
+/** Ranks them as foundations: of two works that are cited as often, the older one comes first. */
+export function asFoundations({ years }: CitationGraph, works: readonly TopicWork[]): TopicWork[] {
+  const known = works.slice(0, 50).flatMap(({ paper }) => (years[paper] === unknownYear ? [] : years[paper]!));
+  const usual = known.sort((a, b) => a - b)[known.length >> 1] ?? 0;
+  const age = (paper: number): number =>
+    years[paper] === unknownYear ? 0 : Math.max(-maxAge, Math.min(maxAge, usual - years[paper]!));
+  return works
+    .map((work) => ({ ...work, standing: work.standing * 2 ** (age(work.paper) / doublingYears) }))
+    .sort((a, b) => b.standing - a.standing || a.paper - b.paper);
+}
+
+/** Counts a citation by its mentions in the text, where they are known. */
+function emphasis({ strength }: PaperFacts, citing: number, cited: number): number {
+  const mentions = strength.weight(citing, cited);
+  return mentions === undefined ? 1 : Math.log2(1.1 + mentions) / usualEmphasis;
+}
+
+const citingCounts = new WeakMap<CitationGraph, number>();
+
+/** Counts the papers that have references, at least 1. */
+function countCiting(graph: CitationGraph): number {
+  if (!citingCounts.has(graph)) {
+    let count = 0;
+    for (let paper = 0; paper < graph.paperCount; paper++) if (referenceCount(graph, paper) > 0) count++;
+    citingCounts.set(graph, Math.max(1, count));
+  }
+  return citingCounts.get(graph)!;
+}
