@@ -55,13 +55,16 @@ export class GrammarReader {
     const nearly: Lookup = (name) => (reversing.test(fold(name)) ? this.exactly(name) : this.thorough(name));
     const asTyped: Lookup = async (name) =>
       (await nearly(name)).filter(({ isExact, isFromWords }: Meaning) => isExact || isFromWords);
+    const asTopic: Lookup = async (name) => ((await nearly(name)).length > 0 ? this.names.meanings(name, 'topic') : []);
     const [typed, corrected] = [this.readings(sentence), this.correctedReadings(sentence)];
     return (
       // A phrase that titles have is no typing error: "particle swarm" does not mean "articles" on Swarm.
       (await this.#first(corrected.length === 0 ? [] : typed, asTyped)) ??
       (await this.#first(corrected, this.exactly)) ??
       (await this.#first(typed, nearly)) ??
-      this.#first(corrected, nearly)
+      (await this.#first(corrected, nearly)) ??
+      // Only a topic fits some questions, though a paper has the same words as its title.
+      this.#first(typed.filter(wantsTopic), asTopic)
     );
   }
 
@@ -74,6 +77,10 @@ export class GrammarReader {
   #first(readings: readonly Reading[], lookup: Lookup): Promise<Held | null> {
     return firstHolding(readings.slice(0, mostLookups), lookup, this.names);
   }
+}
+
+function wantsTopic({ kinds, of = '' }: Reading): boolean {
+  return kinds?.includes('topic') === true || of.endsWith('(topic)');
 }
 
 function remembered<T>(compute: (text: string) => T): (text: string) => T {

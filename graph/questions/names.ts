@@ -16,6 +16,9 @@ export interface Meaning {
   readonly isList?: true;
 }
 
+/** What a meaning gains in a question that is usually asked of its kind. */
+export const preference = 0.5;
+
 export type Lookup = (text: string) => Promise<readonly Meaning[]>;
 
 export interface Names {
@@ -23,9 +26,9 @@ export interface Names {
   named(text: string): Promise<readonly Meaning[]>;
   /**
    * Everything that the text may mean, also by title, author, identifier and in spite of typing errors; best first.
-   * @param wanted `exact`: the others may be left out, which saves looking for them
+   * @param wanted `exact`: the others may be left out, which saves looking for them. `topic`: only the topic of its words
    */
-  meanings(text: string, wanted?: 'exact'): Promise<readonly Meaning[]>;
+  meanings(text: string, wanted?: 'exact' | 'topic'): Promise<readonly Meaning[]>;
   /** An author's name as the graph has it; undefined when nobody is called so. */
   author(text: string): Promise<string | undefined>;
   /** Ids of the reading lists that the text names; of all for an empty text. */
@@ -59,7 +62,11 @@ export function nameVariants(text: string): readonly NameVariant[] {
   const variants: NameVariant[] = [{ text }];
   const add = (shorter: string, kind?: SubjectKind) => {
     const trimmed = shorter.trim();
-    if (trimmed === '' || variants.some((variant) => variant.text === trimmed && kind === undefined)) return;
+    if (
+      trimmed === '' ||
+      variants.some((variant) => variant.text === trimmed && variant.kinds === undefined && kind === undefined)
+    )
+      return;
     variants.push({ text: trimmed, ...(kind === undefined ? {} : { kinds: [kind] }) });
   };
   const marked = /^(.+) \((topic|section|author|paper|system)\)$/.exec(text);
@@ -70,6 +77,8 @@ export function nameVariants(text: string): readonly NameVariant[] {
   if (before !== null) add(before[2]!, kindWords[before[1]!.toLowerCase()]);
   const behind = /^(.+) (topic|field|section)$/i.exec(plain);
   if (behind !== null) add(behind[1]!, kindWords[behind[2]!.toLowerCase()]);
+  const work = /^(.+) (?:paper|article|book)$/i.exec(plain);
+  if (work !== null) add(work[1]!, 'paper');
   add(plain.replace(new RegExp(`\\s+(?:${decorations})$`, 'i'), ''));
   add(plain.replace(new RegExp(`^(?:${decorations})(?: (?:of|about|on|called|named|by|from))?\\s+`, 'i'), ''));
   return variants;

@@ -14,6 +14,7 @@ export interface Rule {
   readonly kinds?: readonly SubjectKind[];
   /** The subject of a pattern without a name: "AP" and "CP" are words of the CAP theorem. */
   readonly of?: string;
+  readonly isLoose?: true;
   /** What the name must look like. */
   readonly shape?: RegExp;
 }
@@ -75,9 +76,6 @@ export const grammar: readonly Rule[] = [
     'how? aux? OF and|with|to|versus AND aux? compares|differs',
     'explains? Q* comparison between|of|aux* OF and|versus|to|with AND',
     'OF and|versus AND Q* comparison',
-    'compares OF AND',
-    'comparison OF AND',
-    'OF AND comparison',
     'Q* OF versus AND',
     'how|what|where|Q* aux? OF differs AND',
     'how|where aux? OF and AND differs',
@@ -89,7 +87,8 @@ export const grammar: readonly Rule[] = [
     'Q* both ancestors|references|prerequisites|descendants|citations of OF and AND',
     'Q* buildsOn|cites|uses both OF and AND',
   ]),
-  ...rules('compare', ['OF and AND'], { kinds: ['paper', 'topic', 'system', 'section'] }),
+  ...rules('compare', ['compares OF AND', 'comparison OF AND', 'OF AND comparison'], { isLoose: true }),
+  ...rules('compare', ['OF and AND'], { kinds: ['paper', 'topic', 'system', 'section'], isLoose: true }),
   ...rules('path', [
     'Q* path gets? between|from|of OF and|to|with AND',
     'how|what|aux|i|people|things* gets? from OF to AND',

@@ -51,6 +51,7 @@ function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
           ...(of === undefined ? {} : { of }),
           ...(and === undefined ? {} : { and }),
           ...(rule.kinds === undefined ? {} : { kinds: rule.kinds }),
+          ...(rule.isLoose && { isLoose: true }),
           qualifiers: { ...rule.implies, ...(by === undefined ? {} : { by }), ...qualifiers },
         },
       ];

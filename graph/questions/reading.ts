@@ -30,6 +30,8 @@ export interface Reading {
   readonly and?: string;
   /** What `of` must be for this reading to hold; any kind when absent. */
   readonly kinds?: readonly SubjectKind[];
+  /** The pattern fits almost any words, so topics that follow from words alone do not count. */
+  readonly isLoose?: true;
   /** The text is a name and nothing else. */
   readonly bare?: true;
   readonly qualifiers: Qualifiers;

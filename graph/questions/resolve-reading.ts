@@ -2,7 +2,7 @@
 import type { Question, SubjectKind } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
 import { buildQuestion, type Resolved } from './build-question.ts';
-import { type Lookup, type Meaning, type Names, nameVariants } from './names.ts';
+import { type Lookup, type Meaning, type Names, nameVariants, preference } from './names.ts';
 import type { Ask, Reading } from './reading.ts';
 import { isKnownWord, wordsOf } from './sentence.ts';
 
@@ -40,10 +40,11 @@ export async function questionsOf(reading: Reading, lookup: Lookup, names: Names
   // "Papers by Lampart" can only mean an author, so nobody else is taken for a misspelt one.
   const isAuthor = reading.kinds?.join() === 'author';
   const of = isAuthor ? ((await names.author(reading.of)) ?? reading.of) : reading.of;
-  const subjects = await meaningsOf(of, lookup, reading.kinds, ask, isName);
+  const named: Lookup = async (text) =>
+    (await lookup(text)).filter(({ isFromWords }) => !(isFromWords && reading.isLoose));
+  const subjects = await meaningsOf(of, named, reading.kinds, ask, isName);
   if (subjects.length === 0) return [];
-  const others =
-    reading.and === undefined ? [undefined] : await meaningsOf(reading.and, lookup, undefined, ask, isName);
+  const others = reading.and === undefined ? [undefined] : await meaningsOf(reading.and, named, undefined, ask, isName);
   if (others.length === 0) return [];
   const variants = await qualified(qualifiers, lookup, names);
   return variants.flatMap((more) =>
@@ -63,30 +64,36 @@ async function meaningsOf(
   ask: Ask,
   isName = false,
 ): Promise<readonly Meaning[]> {
-  // One common word is a topic only where a topic is asked for, or where it was found to be a name.
-  const mayBeWord = isName || asksOfTopics.includes(ask) || kinds?.includes('topic') === true;
+  // "What is the meaning of life" does not ask for the papers with that word.
+  const mayBeWord = isName || ask !== 'paper' || kinds?.includes('topic') === true;
   for (const variant of nameVariants(text)) {
+    const mayBeWords = (mayBeWord || variant.text.includes(' ')) && !looseEnd.test(variant.text);
     const fitting = (await lookup(variant.text)).filter(
-      ({ subject: { kind }, isFromWords }) =>
+      ({ subject: { kind }, isFromWords, isExact }) =>
         (kinds?.includes(kind) ?? true) &&
         (variant.kinds?.includes(kind) ?? true) &&
-        (isFromWords !== true || mayBeWord || variant.text.includes(' ')),
+        (isFromWords !== true || isExact || mayBeWords),
     );
     if (fitting.length > 0)
-      return fitting.map((meaning) => (isUsual(ask, meaning.subject) ? heavier(meaning) : meaning));
+      return fitting.map((meaning) =>
+        isUsual(ask, meaning) ? { ...meaning, weight: meaning.weight + preference } : meaning,
+      );
   }
   return [];
 }
 
+/** A topic that starts or ends with a preposition has taken a word of the question. */
+const looseEnd = /^(?:of|on|in|for|to|about|with|from|by) | (?:of|on|in|for|to|about|with|from|by)$/;
+
 /** Of a name that is a paper's and a topic's, these questions mean the topic. */
 const asksOfTopics: readonly Ask[] = ['plan', 'authors', 'subjects', 'story', 'most-cited'];
+/** These mean a paper's own name, but not a title that is a common phrase. */
+const asksOfBoth: readonly Ask[] = ['paper', 'prerequisites', 'compare'];
 
-function isUsual(ask: Ask, { kind }: Subject): boolean {
-  return (kind === 'paper') !== asksOfTopics.includes(ask);
-}
-
-function heavier(meaning: Meaning): Meaning {
-  return { ...meaning, weight: meaning.weight + 0.5 };
+function isUsual(ask: Ask, { subject: { kind }, isFromWords }: Meaning): boolean {
+  if (kind === 'author') return ask === 'paper' || ask === 'most-cited';
+  if (kind === 'paper') return !asksOfTopics.includes(ask);
+  return asksOfTopics.includes(ask) || (isFromWords === true && asksOfBoth.includes(ask));
 }
 
 /** The qualifiers with their names looked up: none if one means nothing, several if "my list" may be several. */

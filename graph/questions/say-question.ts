@@ -44,7 +44,9 @@ const beginnings = {
 function aboutPapers(of: Subject): string {
   if (of.kind === 'paper') return `What is ${name(of)} about`;
   if (of.kind === 'system') return `What is ${name(of)}`;
-  return of.kind === 'author' ? `What did ${name(of)} write` : `Which papers are about ${name(of)}`;
+  return of.kind === 'author'
+    ? `What did ${name(of)} write`
+    : `Which papers are about ${nameOrQuote(of.text.replace(/ \(topic\)$/, ''))}`;
 }
 
 function time({ weeks, hours, known = [], include = [] }: Extract<Question, { ask: 'plan' }>): string {

@@ -9,6 +9,7 @@ export async function findMeanings(names: Names, text: string): Promise<readonly
   for (const { text: name, kinds } of nameVariants(text.trim())) {
     const meanings = (await names.meanings(name)).filter(({ subject }) => kinds?.includes(subject.kind) ?? true);
     if (meanings.length > 0) return meanings.sort((a, b) => b.weight - a.weight);
+    if (text.trim().endsWith('(topic)')) return names.meanings(name, 'topic');
   }
   return [];
 }

@@ -1,28 +1,26 @@
 /** What names mean in this graph: the answers that the question grammar needs (`graph/questions/names.ts`). */
 import type { Subject } from '../../answers/study.ts';
 import { fold, searchWords } from '../../model/folding.ts';
-import { parseIdentifier } from '../../model/identifiers.ts';
-import { plainNamesOf } from '../../model/paper-label.ts';
-import type { Meaning, Names } from '../../questions/names.ts';
+import { type Meaning, type Names, preference } from '../../questions/names.ts';
 import { errorsIn } from '../../questions/spelling.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 import { AuthorNames, isCalled } from './author-names.ts';
+import { isReference, parseDescription, worksDescribed } from './described-works.ts';
 import { KnownConcepts } from './known-concepts.ts';
-import { contentWords, matchPaper, titlesWith } from './match-paper.ts';
+import { hasSmallWord, looksLikeTitle, titlesWith } from './match-paper.ts';
 import { type NamedThing, type NamedThings, nameWeights } from './named-things.ts';
-import { isLikely, mostMeanings, papersMeant } from './papers-meant.ts';
+import { isKeyword, PaperMeanings } from './paper-meanings.ts';
+import { isLikely, mostCitedFirst, mostMeanings, type PaperMeant, papersMeant, papersTitled } from './papers-meant.ts';
 import { searchPapers } from './search.ts';
 import { noIndex, type TitleIndex } from './title-index.ts';
+import { topicLeadOverAuthor } from './title-or-topic.ts';
 import { mostPapers, TopicMeaning } from './topic-meaning.ts';
 
-const searched = 60;
 /** A longer text is no name; titles are not longer. */
 const mostWords = 40;
 const suggested = 4;
 /** Older titles that must have a word before it is not a paper's own name. */
 const leastTitles = 3;
-/** A phrase is common if this many of the searched titles have it. */
-const manyTitles = 20;
 /** A label that ends with a year or an ellipsis cannot be a topic. */
 const datedOrCut = /(?:\d{4}|\bn\.d\.?-?)[a-z]{0,4}\)?$|…|\.{3}/i;
 
@@ -33,8 +31,8 @@ export class GraphNames implements Names {
   readonly #index: TitleIndex;
   readonly #concepts: KnownConcepts;
   readonly #topics: TopicMeaning;
+  readonly #papers: PaperMeanings;
   readonly #words = new Map<string, boolean>();
-  readonly #found = new Map<string, Promise<readonly CountedPaper[]>>();
 
   constructor(
     store: GraphStore,
@@ -47,42 +45,41 @@ export class GraphNames implements Names {
     this.#things = things;
     this.#index = index;
     this.#authors = new AuthorNames(store);
+    this.#papers = new PaperMeanings(store, things, index);
     this.#topics = new TopicMeaning(store, index);
   }
 
   async named(text: string): Promise<readonly Meaning[]> {
     const things = await this.#withoutBorrowed(text, await this.#thingsCalled(text));
+    // The beginning of a title, or a keyword, must not hide a better known work of that title.
+    if (things.length > 0 && things.every(({ weight }) => weight === nameWeights.titleBeginning)) {
+      const begun = [...(await this.#store.papers(things.flatMap(({ papers }) => papers))).values()];
+      return this.#withTopic(text, await this.#papers.titled(text, begun));
+    }
     const meanings = await Promise.all(things.map((thing) => this.#toMeaning(thing, things)));
-    const isBeginningOnly = things.length > 0 && things.every(({ weight }) => weight === nameWeights.titleBeginning);
-    if (isBeginningOnly) meanings.push(...(await this.#topics.asCommonPhrase(text)));
+    if (isKeyword(things) && looksLikeTitle(text)) return this.#withTitled(text, meanings[0]!);
     // Systems may come from papers that the graph lacks.
     return sorted(meanings.filter(({ subject }) => subject.papers.length > 0));
   }
 
-  async meanings(text: string, wanted?: 'exact'): Promise<readonly Meaning[]> {
-    const exact = [...(await this.named(text)), ...(await this.#byIdentifier(text))];
-    if (exact.length > 0) return exact;
+  async meanings(text: string, wanted?: 'exact' | 'topic'): Promise<readonly Meaning[]> {
     const words = searchWords(text);
-    if (words.length === 0 || words.length > mostWords) return [];
-    const labelled = datedOrCut.test(text) ? await this.#byLabel(text) : [];
+    const isName = words.length > 0 && words.length <= mostWords;
+    if (wanted === 'topic') return isName ? this.#markedTopic(text) : [];
+    const exact = [...(await this.named(text)), ...(await this.#papers.byIdentifier(text))];
+    if (exact.length > 0 || !isName) return exact;
+    const labelled = datedOrCut.test(text) ? await this.#papers.byLabel(text) : [];
     if (labelled.length > 0) return labelled;
-    const papers = await this.#papersWith(words);
-    const fitting = papersMeant(text, papers);
-    const authors = await this.#byAuthor(words, papers);
-    const found = async () =>
-      sorted([
-        ...(await Promise.all(fitting.map(({ paper, weight, isExact }) => this.#paperMeaning(paper, weight, isExact)))),
-        ...authors,
-      ]);
-    if (authors.length > 0 || fitting.some(({ isExact }) => isExact)) return this.#besideTopic(text, await found());
-    if (wanted === 'exact') return [];
-    const whole = this.#things.topicWithHalf(text);
-    if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
-    // Words that several titles have are a topic rather than one of these papers.
-    const topic = fitting.length === 0 ? [] : await this.#topics.asTopic(text, fitting.length);
-    if (fitting.length > 0) return topic.length > 0 ? topic : found();
-    const misspelt = await this.#misspelt(words);
-    return misspelt.length > 0 ? misspelt : this.#topics.asTopic(text);
+    const found = await this.#papers.withWords(words);
+    const authors = await this.#byAuthor(text, found);
+    const titled = wanted === 'exact' && papersTitled(text, found).length === 0 ? [] : await this.#papers.titled(text);
+    if (titled.length > 0 && authors.length === 0) return this.#withTopic(text, titled);
+    const fitting = papersMeant(text, found);
+    if (authors.length > 0) return sorted([...(await this.#papers.toMeanings(fitting)), ...authors]);
+    const described = await this.#described(text, fitting, wanted);
+    if (described.length > 0) return this.#papers.toMeanings(described);
+    if (fitting.some(({ isExact }) => isExact)) return this.#papers.toMeanings(fitting);
+    return wanted === 'exact' ? [] : this.#inexact(text, fitting);
   }
 
   async author(text: string): Promise<string | undefined> {
@@ -98,7 +95,7 @@ export class GraphNames implements Names {
 
   async nearby(text: string): Promise<readonly Subject[]> {
     const papers = await searchPapers(this.#store, text, suggested);
-    const subjects = await Promise.all(papers.map((paper) => this.#paperSubject(paper)));
+    const subjects = await Promise.all(papers.map((paper) => this.#papers.subject(paper)));
     // One that only its id tells from another helps nobody.
     return subjects.filter(({ text: name, papers: [id] }) => name !== id);
   }
@@ -122,7 +119,7 @@ export class GraphNames implements Names {
   async #withoutBorrowed(text: string, things: readonly NamedThing[]): Promise<readonly NamedThing[]> {
     const [best] = things.filter(({ kind }) => kind === 'paper');
     if (best?.weight !== nameWeights.titleBeginning || /\s/.test(text)) return things;
-    const papers = await this.#papersWith(searchWords(text));
+    const papers = await this.#papers.withWords(searchWords(text));
     const own = (await this.#store.papers(best.papers)).get(best.papers[0]!);
     if (own === undefined) return things;
     const before = papers.filter(
@@ -143,93 +140,85 @@ export class GraphNames implements Names {
       return { subject: whole, isExact: true, weight, year: null };
     }
     const known = [...(await this.#store.papers(papers)).values()];
-    if (kind === 'paper') return this.#paperMeaning(known[0]!, weight);
+    if (kind === 'paper') return this.#papers.meaning(known[0]!, weight);
     const year = kind === 'system' ? (known[0]?.year ?? null) : null;
-    const subject = { text, kind, papers: mostCitedFirst(known), ...(system === undefined ? {} : { system }) };
+    const subject = { text, kind, papers: idsByCitations(known), ...(system === undefined ? {} : { system }) };
     return { subject, isExact: true, weight, year, ...(thing.isList === true ? { isList: true } : {}) };
   }
 
-  async #paperMeaning(paper: CountedPaper, weight: number, isExact = true): Promise<Meaning> {
-    return { subject: await this.#paperSubject(paper), isExact, weight, year: paper.year };
+  async #inexact(text: string, fitting: readonly PaperMeant[]): Promise<readonly Meaning[]> {
+    const whole = this.#things.topicWithHalf(text);
+    if (whole !== undefined) return (await this.named(whole)).map((meaning) => ({ ...meaning, isExact: false }));
+    // Words that several titles have are a topic rather than one of these papers.
+    const topic = fitting.length === 0 ? [] : await this.#topics.asTopic(text, fitting.length);
+    if (fitting.length > 0) return topic.length > 0 ? topic : this.#papers.toMeanings(fitting);
+    const misspelt = await this.#misspelt(searchWords(text));
+    return misspelt.length > 0 ? misspelt : this.#topics.asTopic(text);
   }
 
-  async #paperSubject(paper: CountedPaper): Promise<Subject> {
-    return { text: await this.#textFor(paper), kind: 'paper', papers: [paper.id] };
-  }
-
-  /** The shortest name that means this paper alone. */
-  async #textFor(paper: CountedPaper): Promise<string> {
-    for (const name of paper.shortNames) {
-      const same = this.#things.called(name);
-      const best = Math.max(...same.map(({ weight }) => weight));
-      const likeliest = same.filter(({ kind, weight }) => kind === 'paper' && weight === best);
-      if (likeliest.length === 1 && likeliest[0]!.papers[0] === paper.id) {
-        return same.some(({ kind, weight }) => kind !== 'paper' && weight >= best) ? `${name} (paper)` : name;
-      }
-    }
-    const like = await this.#papersLike(paper.title);
-    const alike = like.filter(
-      (other) =>
-        matchPaper(fold(paper.title), other) === 'title' && (other.status === 'full' || paper.status === 'stub'),
-    );
-    if (alike.length !== 1 || this.#things.called(paper.title).length > 0) return paper.id;
-    return /\s/.test(paper.title) && titlesWith(paper.title, like) >= manyTitles
-      ? `${paper.title} (paper)`
-      : paper.title;
-  }
-
-  async #byIdentifier(typed: string): Promise<Meaning[]> {
-    const text = typed.replace(/^(arxiv|doi)\s*:?\s+(?=\S+$)/i, '$1:');
-    if (/\s/.test(text)) return [];
-    const key = parseIdentifier(text);
-    const papers = await this.#store.papers(key === null ? [text] : [text, key]);
-    const [paper] = papers.values();
-    return paper === undefined ? [] : [await this.#paperMeaning(paper, nameWeights.identifier)];
-  }
-
-  async #byLabel(text: string): Promise<Meaning[]> {
-    const found = await this.#index.labelled(text);
-    if (found === undefined) return [];
-    const paper = (await this.#store.papers([found.id])).get(found.id);
-    if (paper === undefined || !plainNamesOf(paper).map(fold).includes(found.name)) return [];
-    return [await this.#paperMeaning(paper, nameWeights.title)];
-  }
-
-  /** Papers that may have the title. */
-  async #papersLike(title: string): Promise<readonly CountedPaper[]> {
-    const ids = await this.#index.papersTitled(title, searched);
-    return ids.length > 0
-      ? [...(await this.#store.papers(ids)).values()]
-      : this.#papersWith(searchWords(title).slice(0, mostWords));
-  }
-
-  /** The most cited papers that have all the words; readings of one question ask for the same again. */
-  #papersWith(words: readonly string[]): Promise<readonly CountedPaper[]> {
-    const key = words.join(' ');
-    const found = this.#found.get(key) ?? this.#search(words);
-    this.#found.set(key, found);
-    return found;
-  }
-
-  async #search(words: readonly string[]): Promise<readonly CountedPaper[]> {
-    const wanted = contentWords(words.join(' '));
-    const ids = await this.#store.searchCandidates(wanted.length > 0 ? wanted : words, {
-      mode: 'all',
-      limit: searched,
+  /** Works by their authors and a year or description, unless a paper that has the very words is as well known. */
+  async #described(text: string, fitting: readonly PaperMeant[], wanted?: 'exact'): Promise<readonly PaperMeant[]> {
+    const description = parseDescription(text);
+    if (description === undefined || (wanted === 'exact' && !isReference(description))) return [];
+    // "Lamport's clocks" is a name, and "Parkinson's disease" a topic.
+    if (this.#things.called(text.replace(/['’]s? /g, ' ')).length > 0) return [];
+    if (!isReference(description) && (await this.#index.topic(text))?.fit === 'phrase') return [];
+    const described = await worksDescribed(description, {
+      store: this.#store,
+      papersWith: (words) => this.#papers.withWords(words),
+      papersOfWords: async (words, count) => (await this.#index.topic(words))?.best(count) ?? [],
     });
-    return ids.length === 0 ? [] : [...(await this.#store.papers(ids)).values()];
+    const citations = ([first]: readonly PaperMeant[]): number => first?.paper.counts.citations ?? -1;
+    return isReference(description) || citations(described) >= citations(fitting) ? described : [];
   }
 
-  async #byAuthor(words: readonly string[], papers: readonly CountedPaper[]): Promise<Meaning[]> {
+  /** "Deep learning" is a topic, and the title of some papers. */
+  async #withTopic(text: string, titled: readonly PaperMeant[]): Promise<readonly Meaning[]> {
+    const papers = await this.#papers.toMeanings(titled);
+    const lead = await this.#papers.topicLead(text, titled);
+    const [topic] = lead === undefined ? [] : await this.#topics.asTopic(text);
+    if (lead === undefined || topic === undefined) return papers;
+    const subject = lead < preference ? marked(topic.subject) : topic.subject;
+    return [
+      { ...topic, subject, isExact: true, weight: titled[0]!.weight + lead },
+      ...papers.slice(0, mostMeanings - 1),
+    ];
+  }
+
+  /** "Governing the Commons" is a book, though some papers have it as a keyword. */
+  async #withTitled(text: string, keyword: Meaning): Promise<readonly Meaning[]> {
+    const titled = await this.#papers.titled(text);
+    const [first] = titled;
+    if (first === undefined) return [keyword];
+    const isKnown = first.paper.counts.citations > keyword.subject.papers.length / 10;
+    const lead = (await this.#papers.topicLead(text, titled)) ?? (isKnown && hasSmallWord(text) ? -0.75 : 0.75);
+    const papers = titled.map((each) => ({ ...each, weight: each.weight - first.weight + keyword.weight - lead }));
+    const topic = lead < preference ? { ...keyword, subject: marked(keyword.subject) } : keyword;
+    return sorted([topic, ...(await this.#papers.toMeanings(papers))]);
+  }
+
+  /** The words as a topic, whatever else has that name. */
+  async #markedTopic(text: string): Promise<readonly Meaning[]> {
+    return (await this.#topics.asTopic(text)).map((topic) => ({ ...topic, subject: marked(topic.subject) }));
+  }
+
+  /** An author whom other papers discuss is a topic too. */
+  async #byAuthor(text: string, papers: readonly CountedPaper[]): Promise<Meaning[]> {
+    const words = searchWords(text);
     if (!papers.some(({ authors }) => authors.some(({ name }) => isCalled(name, words)))) return [];
-    const authors = await this.#authors.called(words.join(' '));
-    const most = authors[0]?.citations ?? 0;
-    return authors.slice(0, mostMeanings).map(({ name, papers: all, citations }) => ({
-      subject: { text: name, kind: 'author', papers: mostCitedFirst(all) },
-      isExact: true,
-      weight: nameWeights.author + (isLikely(citations, most) ? 0.25 : 0),
-      year: null,
-    }));
+    const all = await this.#authors.called(words.join(' '));
+    const authors = all.slice(0, mostMeanings).map(
+      ({ name, papers: own, citations }): Meaning => ({
+        subject: { text: name, kind: 'author', papers: idsByCitations(own) },
+        isExact: true,
+        weight: nameWeights.author + (isLikely(citations, all[0]!.citations) ? 0.25 : 0),
+        year: null,
+      }),
+    );
+    const mentions = authors.length === 0 ? 0 : ((await this.#index.topic(text))?.mentions ?? 0);
+    const lead = topicLeadOverAuthor(text, all[0]?.papers ?? [], papers, mentions);
+    const topics = lead === undefined ? [] : await this.#markedTopic(text);
+    return [...authors, ...topics.map((topic) => ({ ...topic, isExact: true, weight: authors[0]!.weight + lead! }))];
   }
 
   /** Names that the text is with a typing error or two. A word that the graph knows is none. */
@@ -250,22 +239,6 @@ export class GraphNames implements Names {
     return sorted(meant.flat().map((meaning) => ({ ...meaning, isExact: false })));
   }
 
-  /** "Deep learning" is a topic, and the title of some papers. */
-  async #besideTopic(text: string, others: readonly Meaning[]): Promise<readonly Meaning[]> {
-    const [topic] = others.every(({ subject }) => subject.kind === 'paper')
-      ? await this.#topics.asCommonPhrase(text)
-      : [];
-    // A long title that others quote, or a phrase that leads to few papers, means the paper.
-    if (topic === undefined || searchWords(text).length > 3 || topic.subject.papers.length < 5) return others;
-    // Stay near enough to a stub that it is offered too.
-    const weight = Math.min(topic.weight, others[0]!.weight + 1);
-    const name = others[0]!.weight >= weight ? `${text} (topic)` : text;
-    return sorted([
-      ...others.slice(0, mostMeanings - 1),
-      { ...topic, weight, subject: { ...topic.subject, text: name } },
-    ]);
-  }
-
   /** Whether any paper has a word that begins so. */
   async #isWord(word: string): Promise<boolean> {
     const known = this.#words.get(word);
@@ -280,10 +253,13 @@ function sorted(meanings: readonly Meaning[]): readonly Meaning[] {
   return [...meanings].sort((a, b) => b.weight - a.weight);
 }
 
-function mostCitedFirst(papers: readonly CountedPaper[]): string[] {
-  const order = (a: CountedPaper, b: CountedPaper) => b.counts.citations - a.counts.citations || (a.id < b.id ? -1 : 1);
-  return [...papers]
-    .sort(order)
+/** Gives a topic the name that means it alone. */
+function marked(topic: Subject): Subject {
+  return { ...topic, text: `${topic.text} (topic)` };
+}
+
+function idsByCitations(papers: readonly CountedPaper[]): string[] {
+  return mostCitedFirst(papers)
     .slice(0, mostPapers)
     .map(({ id }) => id);
 }

@@ -21,7 +21,7 @@ export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | nu
   const others = words.filter((word) => !people.includes(word) && word !== String(paper.year));
   const hasYear = paper.year !== null && words.includes(String(paper.year));
   if (others.length === 0) return people.length > 0 && (hasYear || people.length > 1) ? 'authors-and-year' : null;
-  const titleWords = contentWords(title);
+  const titleWords = paper.titleStatus === 'missing' && people.length === 0 ? [] : contentWords(title);
   if (!others.every((word) => titleWords.includes(word))) return null;
   if (people.length > 0 || hasYear) return 'title-words';
   const isBeginning = withoutArticle(title).startsWith(`${withoutArticle(folded)} `) && paper.status === 'full';
@@ -29,10 +29,47 @@ export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | nu
   return others.length >= leastWords && others.length >= leastShare * titleWords.length ? 'title-words' : null;
 }
 
+/** Web of Science cuts the title of a book after 20 letters, at the start of a word or within one. */
+const cutFrom = 18;
+
+/**
+ * Whether the text is the title without its subtitle, or what a database shortened to it: "The Logic of Collective Action" is
+ * "Logic Collective Act".
+ */
+export function isMainTitle(text: string, { title, titleStatus, type }: CountedPaper): boolean {
+  const typed = contentWords(fold(text));
+  if (titleStatus === undefined) {
+    const isName = typed.length > 1 || type === 'book';
+    return isName && withoutArticle(fold(title.split(/:\s|\.\s|\s[-–—]\s/)[0]!)) === withoutArticle(fold(text));
+  }
+  const short = contentWords(fold(title));
+  const shared = short.slice(0, typed.length);
+  if (titleStatus === 'missing' || shared.length < 2 || !shared.every((word, at) => typed[at]!.startsWith(word)))
+    return false;
+  if (short.length > typed.length) return looksLikeTitle(text);
+  if (short.length < typed.length)
+    return title.length >= cutFrom || contentWords(fold(text.split(':')[0]!)).length === short.length;
+  return looksLikeTitle(text) || short.join('').length > 8;
+}
+
+/** Several words with capitals, or with a small word between them. Topics are mostly typed otherwise. */
+export function looksLikeTitle(text: string): boolean {
+  const words = text.trim().split(/\s+/);
+  return words.length > 1 && (hasSmallWord(text) || words.every((word) => /^\P{Ll}/u.test(word)));
+}
+
+/** Whether an article or a preposition stands within the text. */
+export function hasSmallWord(text: string): boolean {
+  return withoutArticle(fold(text))
+    .split(' ')
+    .some((word) => small.has(word));
+}
+
 /** Counts the titles that have the phrase, in singular or plural. */
 export function titlesWith(text: string, papers: readonly CountedPaper[]): number {
   const phrase = ` ${fold(text).replace(/s$/, '')}`;
-  return papers.filter(({ title }) => ` ${fold(title)}`.includes(phrase)).length;
+  return papers.filter(({ title, titleStatus }) => titleStatus === undefined && ` ${fold(title)}`.includes(phrase))
+    .length;
 }
 
 export function contentWords(folded: string): string[] {
