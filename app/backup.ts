@@ -1,113 +1,123 @@
-/** Backups of a home. The file is a backup of the default workspace, with a backup of each other workspace inside. */
+/**
+ * Backups of a home. The file is a backup of one workspace, usually the default, with a backup of each other workspace inside
+ * and a manifest that says what it holds.
+ */
 import { existsSync } from 'node:fs';
-import { rename, rm } from 'node:fs/promises';
-import { join } from 'node:path';
-import { isStemmaError } from '../graph/index.ts';
-import {
-  backUpLibrary,
-  extractFromBackup,
-  followIfThere,
-  type LibraryCounts,
-  openLibrary,
-  type Restored,
-  restoreLibrary,
-} from '../ingest/index.ts';
+import { rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { z } from 'zod';
+import { isStemmaError, StemmaError } from '../graph/index.ts';
+import { backUpLibrary, type LibraryCounts, openLibrary, writeWhole } from '../ingest/index.ts';
 import type { Config } from './config.ts';
-import { closeStores, hasLibrary, openStores, warn } from './session.ts';
-import { createWorkspace, defaultWorkspace, inWorkspace, listWorkspaces, workspaceName } from './workspaces.ts';
+import { hasLibrary } from './session.ts';
+import {
+  checkWorkspacesFolder,
+  defaultWorkspace,
+  holdWorkspace,
+  inWorkspace,
+  listWorkspaces,
+  workspaceName,
+} from './workspaces.ts';
 
-export interface RestoredWorkspace extends Restored {
-  readonly workspace: string;
-  /** Why its graph in Neo4j does not show the restored library. */
-  readonly graphProblem: string | null;
+export const manifestName = 'backup.json';
+export const manifestSchema = z.object({
+  /** The one whose library is the file itself. */
+  workspace: z.string(),
+  /** Whether the backup was made of a whole home, not of a workspace that was named. */
+  isHome: z.boolean(),
+  /** Workspaces that could not be saved. */
+  missing: z.array(z.object({ workspace: z.string(), reason: z.string() })),
+});
+export type Manifest = z.infer<typeof manifestSchema>;
+
+export interface Backup extends Pick<Manifest, 'missing'> {
+  /** By workspace. */
+  readonly saved: ReadonlyMap<string, LibraryCounts>;
 }
 
 /**
+ * Saves every workspace that can be read.
  * @param home if it names a workspace, only that one is saved
- * @returns what was saved, by workspace
+ * @throws StemmaError when nothing was saved
  */
-export async function backUpHome(home: Config, file: string): Promise<Map<string, LibraryCounts>> {
-  const [first = defaultWorkspace, ...others] = home.workspace === null ? listWorkspaces(home) : [home.workspace];
-  const main = inWorkspace(home, first);
-  if (!(await hasLibrary(main)) && others.length > 0) openLibrary({ path: main.library }).close();
+export async function backUpHome(home: Config, file: string): Promise<Backup> {
+  const isHome = home.workspace === null;
+  const names = home.workspace === null ? listWorkspaces(home) : [workspaceName(home.workspace)];
+  const saved = new Map<string, LibraryCounts>();
+  const failures = new Map<string, StemmaError>();
+  const missing = () => [...failures].map(([workspace, { message }]) => ({ workspace, reason: message }));
+  const attempt = async (name: string, work: () => Promise<unknown>) => {
+    try {
+      await work();
+    } catch (error) {
+      saved.delete(name);
+      failures.set(name, asFailure(error));
+    }
+  };
+  const save = (name: string, path: string, further?: Map<string, string | Uint8Array>) =>
+    attempt(name, async () => saved.set(name, await saveWorkspace(home, name, path, names.length > 1, further)));
+  if (isHome) await attempt('workspaces/*', async () => checkWorkspacesFolder(home));
   return withScratchFolder(home, async (scratch) => {
-    const saved = new Map<string, LibraryCounts>();
-    const inner = new Map<string, string>();
-    for (const name of others) {
-      const config = inWorkspace(home, name);
-      const copy = join(scratch, `${name}.part`);
-      saved.set(name, await backUpLibrary(config.library, copy, config.home));
-      inner
-        .set(`workspaces/${name}/stemma.db`, copy)
-        .set(`workspaces/${name}/store.json`, join(config.home, 'store.json'));
+    const copyOf = (name: string) => join(scratch, `${name}.part`);
+    // Lets `doctor` find the unfinished file if this run is killed.
+    if (existsSync(home.root.home)) await writeWhole(join(scratch, 'target'), resolve(file)).catch(() => undefined);
+    for (const name of names.slice(1)) await save(name, copyOf(name));
+    for (const workspace of [names[0]!, ...saved.keys()]) {
+      const inner = [...saved.keys()].filter((name) => name !== workspace);
+      const files = new Map<string, string | Uint8Array>([
+        [manifestName, manifestOf({ workspace, isHome, missing: missing() })],
+        ...inner.map((name) => [`workspaces/${name}/stemma.db`, copyOf(name)] as const),
+        ...[workspace, ...inner]
+          .filter((name) => name !== defaultWorkspace)
+          .map((name) => [`workspaces/${name}/store.json`, join(inWorkspace(home, name).home, 'store.json')] as const),
+      ]);
+      await save(workspace, file, files);
+      if (saved.has(workspace))
+        return {
+          saved: new Map(names.flatMap((name) => (saved.has(name) ? [[name, saved.get(name)!]] : []))),
+          missing: missing(),
+        };
+      if (existsSync(file)) break;
     }
-    return new Map([[first, await backUpLibrary(main.library, file, main.home, inner)], ...saved]);
+    throw failures.get(names[0]!);
   });
 }
 
-/**
- * Restores the workspaces of a backup, creating those that are missing. Other workspaces are left alone.
- * @param home if it names a workspace, only that one is restored
- */
-export async function restoreHome(
+export function manifestOf(manifest: Manifest): Uint8Array {
+  return Buffer.from(JSON.stringify(manifest));
+}
+
+async function saveWorkspace(
   home: Config,
+  name: string,
   file: string,
-  onRestored: (one: RestoredWorkspace) => void,
-): Promise<void> {
-  await withScratchFolder(home, async (scratch) => {
-    const backups = new Map([[defaultWorkspace, file]]);
-    await extractFromBackup(file, (packed) => {
-      const [, name, part] = /^workspaces\/([^/]+)\/(stemma\.db|store\.json)$/.exec(packed) ?? [];
-      if (name === undefined) return null;
-      const path = join(scratch, `${workspaceName(name)}.${part}.part`);
-      if (part === 'stemma.db') backups.set(workspaceName(name), path);
-      return path;
-    });
-    for (const name of home.workspace === null ? backups.keys() : [workspaceName(home.workspace)]) {
-      if (backups.has(name) && !listWorkspaces(home).includes(name))
-        await recreate(home, name, join(scratch, `${name}.store.json.part`));
-      const config = inWorkspace(home, name);
-      const restored = await restoreLibrary(config.library, backups.get(name) ?? file, new Date(), config.home);
-      const graphProblem = config.store === null ? null : await refill(config, restored).catch(asProblem);
-      onRestored({ ...restored, workspace: name, graphProblem });
-    }
-  });
-}
-
-/** The workspace starts embedded: trying a backup on another machine must not overwrite the graph in use. */
-async function recreate(home: Config, name: string, storeFile: string): Promise<void> {
-  await createWorkspace(home, name);
-  if (!existsSync(storeFile)) return;
-  const saved = join(inWorkspace(home, name).home, 'store.saved.json');
-  await rename(storeFile, saved);
-  warn(`The workspace ${name} had its graph in Neo4j. To use that server again, rename ${saved} to store.json.`);
-}
-
-async function refill(config: Config, { formerId }: Restored): Promise<null> {
-  const stores = await openStores(config, { create: false });
+  isOneOfSeveral: boolean,
+  further?: Map<string, string | Uint8Array>,
+): Promise<LibraryCounts> {
+  const config = inWorkspace(home, name);
+  const release = holdWorkspace(config);
   try {
-    const { graph, library } = stores;
-    // The graph of the replaced library may go too, since that library was kept. Change 0 has it filled anew.
-    if ((await graph.origin())?.library === formerId)
-      await graph.apply({ origin: { ...library.notes.state(), change: 0 } });
-    const { graphBehind } = await followIfThere(stores);
-    if (graphBehind !== null) warn(`${graphBehind} ${later}`);
-    return null;
+    // A home may have all its papers in other workspaces.
+    if (name === defaultWorkspace && !(await hasLibrary(config)) && isOneOfSeveral)
+      openLibrary({ path: config.library }).close();
+    return await backUpLibrary(config.library, file, config.home, further);
   } finally {
-    await closeStores(stores);
+    release();
   }
 }
 
-const later = 'The graph was not checked; the next command that reaches it brings it up to date.';
-
-function asProblem(error: unknown): string | null {
-  if (!isStemmaError(error)) throw error;
-  if (error.code !== 'store-unavailable') return `${error.message}\n  ${error.hint ?? ''}`.trimEnd();
-  warn(`${error.message} ${later}`);
-  return null;
+/** What is wrong with one workspace, such as damaged JSON in its library or a file that may not be read. Rethrows bugs. */
+export function asFailure(error: unknown): StemmaError {
+  if (isStemmaError(error)) return error;
+  if (error instanceof SyntaxError)
+    return new StemmaError('store-damaged', `The library is damaged: ${error.message}.`, {
+      hint: 'stemma restore FILE replaces a damaged library with a backup.',
+    });
+  if (error instanceof Error && 'syscall' in error) return new StemmaError('store-unavailable', `${error.message}.`);
+  throw error;
 }
 
-async function withScratchFolder<T>({ root }: Config, use: (folder: string) => Promise<T>): Promise<T> {
+export async function withScratchFolder<T>({ root }: Config, use: (folder: string) => Promise<T>): Promise<T> {
   // Created by the first file that is written into it.
   const folder = join(root.home, `.backup-${process.pid}`);
   try {

@@ -10,46 +10,52 @@ import { type Answered, answerOf, ask, askTyped, namedPaper, type QuestionOf, St
 import type { IngestReport, Stores } from '../ingest/index.ts';
 import { type Config, readConfig } from './config.ts';
 import { expandPapers, isIncomplete, type Noted } from './grow.ts';
+import { holdEngine } from './held-engine.ts';
 import { executePlan, listsPlan } from './ingest-plan.ts';
 import { describeOnline, openOnline } from './online.ts';
-import { closeStores, followUnlessBusy, openConfiguredEngine, openStores, workspaceInUse } from './session.ts';
+import { workspaceInUse } from './session.ts';
 import type { CallOptions, ExportRequest, IngestOptions, Report, Stemma, StemmaOptions } from './stemma.ts';
 import { createWorkspace, listWorkspaces, workspaceName } from './workspaces.ts';
 
 /** Opens a workspace. Close it when you are done. */
 export async function openStemma(options: StemmaOptions = {}): Promise<Stemma> {
   const config = await configFor(options);
-  const stores = await openStores(config, { create: true });
-  await followUnlessBusy(stores).catch(async (error: unknown) => {
-    await closeStores(stores);
-    throw error;
-  });
-  const engine = openConfiguredEngine(config, stores);
-  let closing: Promise<void> | undefined;
+  const held = await holdEngine(config);
 
   function answer<A extends Question['ask']>(
     question: string | QuestionOf<A>,
     call?: CallOptions,
   ): Promise<Answered<A>>;
   async function answer(question: string | Question, call: CallOptions = {}): Promise<Answered> {
+    const { engine } = await held.current();
     if (typeof question !== 'string') return askTyped(engine, checked(typedQuestion, question), call.signal);
     return answerOf(await ask(engine, checked(questionText, question), { thisYear: thisYear(), ...call }));
   }
 
   return {
-    ingest: async (inputs, how = {}) => reportOf(stores, await ingestInputs(config, stores, namesIn(inputs), how)),
+    ingest: async (inputs, how = {}) => {
+      const { stores } = await held.current();
+      return reportOf(stores, await ingestInputs(config, stores, namesIn(inputs), how));
+    },
     expand: async (papers, how) => {
+      const { stores, engine } = await held.current();
       const ids = await Promise.all(namesIn(papers).map(async (name) => (await namedPaper(engine, name)).id));
       return reportOf(stores, await expandPapers(config, stores, ids, how));
     },
     ask: answer,
     query: async (name, input, { signal } = {}) => {
       checked(z.enum(questionNames), name);
+      const { engine } = await held.current();
       return questions[name].handle(checked(inputSchema(questions[name]), input), questionContext(engine, signal));
     },
     export: async (request, { signal } = {}) =>
-      exportSelection(engine, selectionOf(request), parseExportFormat(request.format ?? 'bibtex'), signal),
-    close: () => (closing ??= engine.close()),
+      exportSelection(
+        (await held.current()).engine,
+        selectionOf(request),
+        parseExportFormat(request.format ?? 'bibtex'),
+        signal,
+      ),
+    close: held.close,
   };
 }
 

@@ -17,7 +17,15 @@ import { followIfThere, type Library, migrateNeo4j, openLibrary, type Stores, vi
 import { type Config, loadEnvironmentFile, readConfig } from './config.ts';
 import { printable } from './printable.ts';
 import { refuseStoreFile } from './store-file.ts';
-import { chosenWorkspace, defaultWorkspace, inWorkspace, libraryOf, listWorkspaces } from './workspaces.ts';
+import {
+  chosenWorkspace,
+  defaultWorkspace,
+  forWorkspace,
+  holdWorkspace,
+  inWorkspace,
+  libraryOf,
+  listWorkspaces,
+} from './workspaces.ts';
 
 /** Command-line options; they override the environment. */
 export interface Overrides {
@@ -105,10 +113,23 @@ export async function hasLibrary(config: Config, { replace = false } = {}): Prom
   return existsSync(config.library);
 }
 
+/** Holds the workspace until the library is closed. */
+export function openWorkspaceLibrary(config: Config, { create }: { create: boolean }): Library {
+  const release = holdWorkspace(config);
+  try {
+    return openLibrary({ path: config.library, create, onWarning: warn, onClose: release });
+  } catch (error) {
+    release();
+    if (!isStemmaError(error) || error.hint === null || listWorkspaces(config).length === 1) throw error;
+    const hint = forWorkspace(error.hint, config.workspace ?? defaultWorkspace);
+    throw new StemmaError(error.code, error.message, { hint, cause: error });
+  }
+}
+
 /** The library and the graph, which has followed it as far as it can be reached. */
 export async function openStores(config: Config, { create }: { create: boolean }): Promise<Stores> {
   if (!create) await hasLibrary(config);
-  const library = openLibrary({ path: config.library, create, onWarning: warn });
+  const library = openWorkspaceLibrary(config, { create });
   try {
     const graph = await openConfiguredStore(config, { create: true });
     return { library, graph, systems: readBundledSystems() };
@@ -150,7 +171,7 @@ export async function followUnlessBusy(stores: Stores): Promise<boolean> {
 
 /** A line can be looked up before anything was ever ingested. */
 export function libraryIfThere(config: Config): Library | null {
-  return existsSync(config.library) ? openLibrary({ path: config.library, create: false, onWarning: warn }) : null;
+  return existsSync(config.library) ? openWorkspaceLibrary(config, { create: false }) : null;
 }
 
 /** Closes graph and library with it. */

@@ -2,12 +2,24 @@
  * Workspaces: separate libraries and graphs in one home. `default` is the home itself; each other one is a folder under
  * `workspaces`. The hosts' cache and budgets stay in the home, and so are shared.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import {
+  type Dirent,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { join } from 'node:path';
-import { StemmaError } from '../graph/index.ts';
+import { isStemmaError, StemmaError } from '../graph/index.ts';
 import { releaseClosedFiles } from '../graph/sqlite/closed-files.ts';
 import { openLibrary, writeWhole } from '../ingest/index.ts';
 import { type Config, isServerAddress } from './config.ts';
+import { lockShared, whileUnused } from './workspace-locks.ts';
 
 export const defaultWorkspace = 'default';
 
@@ -33,11 +45,63 @@ export function workspaceName(given: string): string {
   });
 }
 
+/** Includes links to folders elsewhere, also while their disk is away. */
 export function listWorkspaces(config: Config): string[] {
   const folder = parentFolder(config);
   const entries = existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : [];
-  const names = entries.filter((entry) => entry.isDirectory() && validName.test(entry.name)).map(({ name }) => name);
+  const isFolder = (entry: Dirent) => {
+    const path = join(folder, entry.name);
+    return entry.isDirectory() || (entry.isSymbolicLink() && (!existsSync(path) || statSync(path).isDirectory()));
+  };
+  const names = entries.filter((entry) => isFolder(entry) && validName.test(entry.name)).map(({ name }) => name);
   return [...new Set([defaultWorkspace, ...names.sort()])];
+}
+
+/** @throws StemmaError `store-unavailable` if `workspaces` is a link whose target is away */
+export function checkWorkspacesFolder(config: Config): void {
+  checkLink(parentFolder(config));
+}
+
+function checkLink(folder: string): void {
+  const target = linkTarget(folder);
+  if (target === null || existsSync(folder)) return;
+  throw new StemmaError('store-unavailable', `${folder} is a link to ${target}, which cannot be reached.`, {
+    hint: 'Connect its disk, or correct the link.',
+  });
+}
+
+function linkTarget(path: string): string | null {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true ? readlinkSync(path) : null;
+}
+
+/**
+ * Keeps the workspace of a configuration from being renamed or removed.
+ * @returns a function that releases it
+ * @throws StemmaError `not-found` if it is gone already; `store-unavailable`
+ */
+export function holdWorkspace(config: Config): () => void {
+  const name = config.workspace;
+  if (name === null || config.home === config.root.home) return () => {};
+  const release = onDisk(name, () => lockShared(parentFolder(config), name));
+  try {
+    existing(config, name);
+    checkLink(config.home);
+    return release;
+  } catch (error) {
+    release();
+    throw error;
+  }
+}
+
+/** Changes when a restore puts a new file in the place of a damaged library. Whoever has the old one open must open it again. */
+export function libraryFileId({ library }: Config): bigint | undefined {
+  return statSync(library, { bigint: true, throwIfNoEntry: false })?.ino;
+}
+
+/** Adds `--workspace NAME` to the commands in a hint. */
+export function forWorkspace(hint: string, name: string): string {
+  const command = /\bstemma (?!workspaces)[a-z]+(?: (?:--[a-z]+|[A-Z]{3,}|\w+:\/\/\S+))*/g;
+  return hint.includes('--workspace') ? hint : hint.replace(command, `$& --workspace ${name}`);
 }
 
 /** The workspace that commands use when none is named. */
@@ -85,31 +149,46 @@ export async function createWorkspace(config: Config, given: string, neo4j?: Wor
   const home = join(parentFolder(config), name);
   onDisk(name, () => mkdirSync(home, { recursive: true, mode: 0o700 }));
   if (neo4j !== undefined) await writeWhole(storeFile(home), `${JSON.stringify(neo4j)}\n`);
-  openLibrary({ path: libraryOf(config, name) }).close();
+  const release = holdWorkspace(inWorkspace(config, name));
+  try {
+    openLibrary({ path: libraryOf(config, name) }).close();
+  } finally {
+    release();
+  }
   return name;
 }
 
-/** @returns its new name */
+/** @returns its new name @throws StemmaError `store-busy` while it is open */
 export async function renameWorkspace(config: Config, given: string, to: string): Promise<string> {
   const [former, name] = [movableWorkspace(config, given), unused(config, to)];
   const wasChosen = chosenWorkspace(config) === former;
   await releaseClosedFiles();
-  onDisk(former, () => renameSync(join(parentFolder(config), former), join(parentFolder(config), name)));
+  moveFolder(config, former, name);
   if (wasChosen) await chooseWorkspace(config, name);
   return name;
 }
 
-/** Deletes its folder. A graph in Neo4j is left as it is. */
-export async function removeWorkspace(config: Config, given: string): Promise<void> {
+/**
+ * Deletes its folder. A graph in Neo4j is left as it is; so is a folder elsewhere, of which only the link is deleted.
+ * @returns the target of that link, if any
+ * @throws StemmaError `store-busy` while it is open
+ */
+export async function removeWorkspace(config: Config, given: string): Promise<string | null> {
   const name = movableWorkspace(config, given);
-  if (chosenWorkspace(config) === name) await chooseWorkspace(config, defaultWorkspace);
+  const wasChosen = chosenWorkspace(config) === name;
+  const target = linkTarget(join(parentFolder(config), name));
   await releaseClosedFiles();
   // Renamed first, so that a failure leaves the workspace whole or gone.
-  const removed = join(parentFolder(config), `.removed-${name}-${Date.now()}`);
-  onDisk(name, () => {
-    renameSync(join(parentFolder(config), name), removed);
-    rmSync(removed, { recursive: true });
-  });
+  const removed = `.removed-${name}-${Date.now()}`;
+  moveFolder(config, name, removed);
+  if (wasChosen) await chooseWorkspace(config, defaultWorkspace);
+  onDisk(name, () => rmSync(join(parentFolder(config), removed), { recursive: true, force: true }));
+  return target;
+}
+
+function moveFolder(config: Config, name: string, to: string): void {
+  const parent = parentFolder(config);
+  onDisk(name, () => whileUnused(parent, name, () => renameSync(join(parent, name), join(parent, to))));
 }
 
 /** The name of a workspace that can be renamed or removed. @throws StemmaError `not-found`, `bad-input` */
@@ -129,7 +208,7 @@ function existing(config: Config, given: string): string {
 
 function unused(config: Config, given: string): string {
   const name = workspaceName(given);
-  if (name !== defaultWorkspace && !existsSync(join(parentFolder(config), name))) return name;
+  if (!listWorkspaces(config).includes(name) && !existsSync(join(parentFolder(config), name))) return name;
   throw new StemmaError('bad-input', `There is a workspace "${name}" already.`);
 }
 
@@ -146,10 +225,11 @@ function readStore(folder: string): WorkspaceStore | null {
   });
 }
 
-function onDisk(name: string, change: () => void): void {
+function onDisk<T>(name: string, change: () => T): T {
   try {
-    change();
+    return change();
   } catch (cause) {
+    if (isStemmaError(cause)) throw cause;
     const { code } = cause as NodeJS.ErrnoException;
     throw new StemmaError('store-unavailable', `The folder of the workspace "${name}" cannot be changed (${code}).`, {
       hint: 'Check that you may write to the home, and stop other programs that use the workspace.',

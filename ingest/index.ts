@@ -5,6 +5,7 @@ export {
   backUpLibrary,
   extractFromBackup,
   type LibraryCounts,
+  libraryIdOf,
   type Restored,
   restoreLibrary,
 } from './library/backup.ts';
@@ -29,6 +30,7 @@ export { patchOf } from './pipeline/check/patch.ts';
 export { findingsSince, type Since } from './pipeline/check/since.ts';
 export { examine } from './pipeline/doctor/examine.ts';
 export type { Finding } from './pipeline/doctor/finding.ts';
+export { checkLeftovers } from './pipeline/doctor/leftovers.ts';
 export type { AliasOrigin } from './pipeline/explain/alias-origins.ts';
 export type { FieldOrigin } from './pipeline/explain/field-origins.ts';
 export type { Tie } from './pipeline/explain/join-forms.ts';

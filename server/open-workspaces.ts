@@ -1,7 +1,6 @@
 /** The workspaces that a server holds beside the one it started with: opened on their first request, closed when idle. */
-import { statSync } from 'node:fs';
 import type { Config } from '../app/config.ts';
-import { defaultWorkspace, inWorkspace } from '../app/workspaces.ts';
+import { defaultWorkspace, inWorkspace, libraryFileId } from '../app/workspaces.ts';
 import { type Engine, StemmaError } from '../graph/index.ts';
 import type { Library } from '../ingest/index.ts';
 import { isEnded, type Jobs } from './jobs/jobs.ts';
@@ -16,8 +15,8 @@ export interface ServedWorkspace {
 
 interface Held {
   readonly workspace: Promise<ServedWorkspace>;
-  /** The inode of its library: changes when a command replaces the workspace by another of the same name. */
-  readonly file: number | undefined;
+  /** Of its library, once that is open. */
+  file?: bigint | undefined;
   readonly idle: NodeJS.Timeout;
 }
 
@@ -29,30 +28,37 @@ export class OpenWorkspaces {
   readonly first: string;
   readonly #config: Config;
   readonly #open: ((config: Config) => Promise<ServedWorkspace>) | undefined;
+  readonly #firstFile: bigint | undefined;
   readonly #held = new Map<string, Held>();
 
   constructor(config: Config, open?: (config: Config) => Promise<ServedWorkspace>) {
     this.first = config.workspace ?? defaultWorkspace;
     this.#config = config;
     this.#open = open;
+    this.#firstFile = open === undefined ? undefined : libraryFileId(config);
+  }
+
+  /** Whether the server can still use the stores that it started with. If not, `get` opens the first workspace again. */
+  isFirstCurrent(): boolean {
+    return !isReplaced(this.#config, this.#firstFile);
   }
 
   /** @throws StemmaError `not-found` */
   get(name: string): Promise<ServedWorkspace> {
-    const config = inWorkspace(this.#config, name);
+    const config = name === this.first ? this.#config : inWorkspace(this.#config, name);
     if (this.#open === undefined) throw new StemmaError('not-supported', 'This server serves one workspace only.');
-    const file = name === defaultWorkspace ? undefined : statSync(config.library, { throwIfNoEntry: false })?.ino;
     const known = this.#held.get(name);
-    if (known !== undefined && known.file === file) {
+    if (known !== undefined && !isReplaced(config, known.file)) {
       known.idle.refresh();
       return known.workspace;
     }
     const open = this.#open;
     const workspace = this.#close(name).then(() => open(config));
     const idle = setTimeout(() => this.release(name).catch(() => idle.refresh()), idleMs).unref();
-    this.#held.set(name, { workspace, file, idle });
+    const held: Held = { workspace, idle };
+    this.#held.set(name, held);
     // The request reports the failure; the next one tries again.
-    workspace.catch(() => this.#close(name));
+    workspace.then(() => (held.file = libraryFileId(config))).catch(() => this.#close(name));
     return workspace;
   }
 
@@ -82,4 +88,8 @@ export class OpenWorkspaces {
     clearTimeout(held?.idle);
     await (await held?.workspace.catch(() => undefined))?.close();
   }
+}
+
+function isReplaced(config: Config, opened: bigint | undefined): boolean {
+  return opened !== undefined && (libraryFileId(config) ?? opened) !== opened;
 }

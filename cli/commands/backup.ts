@@ -1,6 +1,7 @@
 /** `stemma backup` and `stemma restore`: everything that the user made in one file, and back. */
-import { backUpHome, type RestoredWorkspace, restoreHome } from '../../app/backup.ts';
+import { backUpHome, type Manifest } from '../../app/backup.ts';
 import { printable } from '../../app/printable.ts';
+import { type RestoredWorkspace, restoreHome } from '../../app/restore.ts';
 import { configureHome, type Overrides, warn } from '../../app/session.ts';
 import { defaultWorkspace } from '../../app/workspaces.ts';
 import type { LibraryCounts } from '../../ingest/index.ts';
@@ -8,18 +9,31 @@ import { exitCodes } from '../run/exit-codes.ts';
 import { counted } from '../text/report.ts';
 
 export async function backupCommand(file: string, overrides: Overrides): Promise<void> {
-  for (const [workspace, saved] of await backUpHome(configureHome(overrides), file)) {
-    process.stdout.write(printable(`Saved ${contentsOf(saved)}${ofWorkspace(workspace)} in ${file}.\n`));
-  }
+  const { saved, missing } = await backUpHome(configureHome(overrides), file);
+  for (const [workspace, counts] of saved)
+    process.stdout.write(printable(`Saved ${contentsOf(counts)}${ofWorkspace(workspace)} in ${file}.\n`));
+  reportMissing(missing, 'saved');
 }
 
-export async function restoreCommand(file: string, overrides: Overrides): Promise<void> {
-  await restoreHome(configureHome(overrides), file, (restored) => {
+export async function restoreCommand(
+  file: string,
+  { from, ...overrides }: Overrides & { readonly from?: string },
+): Promise<void> {
+  const home = configureHome(overrides);
+  const onRestored = (restored: RestoredWorkspace) => {
     process.stdout.write(printable(describeRestored(restored, file, overrides)));
     if (restored.graphProblem === null) return;
     warn(`The graph was not restored. ${restored.graphProblem}`);
     process.exitCode = exitCodes.partsMissing;
-  });
+  };
+  reportMissing(await restoreHome(home, file, onRestored, from), 'restored');
+}
+
+function reportMissing(missing: Manifest['missing'], what: 'saved' | 'restored'): void {
+  for (const { workspace, reason } of missing) {
+    warn(`The workspace ${workspace} was not ${what}. ${reason}`);
+    process.exitCode = exitCodes.partsMissing;
+  }
 }
 
 function describeRestored(
@@ -31,7 +45,7 @@ function describeRestored(
   const where =
     (workspace === defaultWorkspace ? '' : ` --workspace ${workspace}`) +
     (store === undefined ? '' : ` --store ${store}`);
-  if (damagedFile !== null) lines.push(`The damaged file is kept as ${damagedFile}. Restart servers that use it.`);
+  if (damagedFile !== null) lines.push(`The damaged file is kept as ${damagedFile}.`);
   if (formerFile !== null) {
     lines.push(
       damagedFile === null

@@ -2,9 +2,16 @@
 
 import type { Config } from '../../app/config.ts';
 import { printable } from '../../app/printable.ts';
-import { closeStores, configure, hasLibrary, openConfiguredStore, readBundledSystems } from '../../app/session.ts';
+import {
+  closeStores,
+  configure,
+  hasLibrary,
+  openConfiguredStore,
+  openWorkspaceLibrary,
+  readBundledSystems,
+} from '../../app/session.ts';
 import { openStore, StemmaError, writeImportFiles } from '../../graph/index.ts';
-import { followIfThere, openLibrary, type Stores } from '../../ingest/index.ts';
+import { followIfThere, type Stores } from '../../ingest/index.ts';
 import { showProgress } from '../text/progress.ts';
 import { counted } from '../text/report.ts';
 
@@ -18,7 +25,7 @@ export async function copyCommand(
     throw new StemmaError('wrong-use', 'stemma copy needs the address of a Neo4j server, or --files with a folder.');
   }
   if (files === undefined) await hasLibrary(config, { replace });
-  const library = openLibrary({ path: config.library, create: false });
+  const library = openWorkspaceLibrary(config, { create: false });
   // The library's own file can always hold the graph: files are written from there.
   const opened =
     files === undefined

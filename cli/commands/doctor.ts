@@ -1,14 +1,9 @@
 /** `stemma doctor`: says what is wrong with what Stemma keeps, and mends what it can. */
+
+import { examineHome, type WorkspaceFinding } from '../../app/doctor.ts';
 import { printable } from '../../app/printable.ts';
-import {
-  closeStores,
-  configure,
-  hasLibrary,
-  type Overrides,
-  openConfiguredStore,
-  openStores,
-} from '../../app/session.ts';
-import { examine, type Finding } from '../../ingest/index.ts';
+import { configureHome, type Overrides } from '../../app/session.ts';
+import { listWorkspaces } from '../../app/workspaces.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 
 export interface DoctorOptions extends Overrides {
@@ -17,26 +12,18 @@ export interface DoctorOptions extends Overrides {
 }
 
 export async function doctorCommand({ mend = false, json = false, ...overrides }: DoctorOptions): Promise<void> {
-  const config = configure(overrides);
-  const isServerAlone = config.store !== null && !(await hasLibrary(config));
-  const stores = isServerAlone
-    ? { library: null, graph: await openConfiguredStore(config, { create: false }) }
-    : await openStores(config, { create: false });
-  try {
-    const findings = await examine({ ...stores, home: config.home }, { mend });
-    process.stdout.write(json ? `${JSON.stringify({ findings })}\n` : printable(inWords(findings)));
-    if (findings.some(({ state }) => state === 'open')) process.exitCode = exitCodes.partsMissing;
-  } finally {
-    if (stores.library === null) await stores.graph.close();
-    else await closeStores(stores);
-  }
+  const home = configureHome(overrides);
+  const findings = await examineHome(home, { mend, store: overrides.store });
+  const isNamed = listWorkspaces(home).length > 1;
+  process.stdout.write(json ? `${JSON.stringify({ findings })}\n` : printable(inWords(findings, isNamed)));
+  if (findings.some(({ state }) => state === 'open')) process.exitCode = exitCodes.partsMissing;
 }
 
 const signs = { open: 'wrong', mended: 'mended', note: 'note' } as const;
 
-function inWords(findings: readonly Finding[]): string {
-  const lines = findings.flatMap(({ state, found, advice }) => [
-    `${signs[state].padEnd(8)}${found}`,
+function inWords(findings: readonly WorkspaceFinding[], isNamed: boolean): string {
+  const lines = findings.flatMap(({ state, found, advice, workspace }) => [
+    `${signs[state].padEnd(8)}${isNamed ? `Workspace ${workspace}: ` : ''}${found}`,
     ...(advice === null ? [] : [`${' '.repeat(8)}${advice}`]),
   ]);
   const isSound = findings.every(({ state }) => state !== 'open');

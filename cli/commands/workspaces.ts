@@ -53,6 +53,8 @@ export async function removeCommand(given: string, { yes }: { readonly yes?: boo
       hint: `To remove it: stemma workspaces remove ${name} --yes`,
     });
   }
-  await removeWorkspace(config, name);
-  process.stderr.write(`Removed ${name}.\n`);
+  const target = await removeWorkspace(config, name);
+  process.stderr.write(
+    `Removed ${name}.${target === null ? '' : ` It was a link; its files are still in ${target}.`}\n`,
+  );
 }

@@ -15,6 +15,7 @@ export function addUpkeep(program: Command): void {
     .argument('<file>', 'what stemma backup wrote')
     .description('replace lists, decisions, read marks and all that was found by a backup; a server may go on running')
     .addHelpText('after', '\nExample:\n  stemma restore stemma-2026-01-31.db\n')
+    .option('--from <name>', 'restore this workspace of the backup, into the one that --workspace names')
     .option(...storeOption)
     .action(async (file, options) => (await import('../commands/backup.ts')).restoreCommand(file, options));
   program
@@ -30,7 +31,7 @@ export function addUpkeep(program: Command): void {
     .action(async (store, options) => (await import('../commands/copy.ts')).copyCommand(store, options));
   program
     .command('doctor')
-    .description('check file, graph, decisions and caches, and say what to do about what is wrong')
+    .description('check file, graph, decisions and caches of every workspace, and say what to do about what is wrong')
     .option('--mend', 'mend what can be mended; what was changed by hand in a graph is written over by the library')
     .option('--json', 'as JSON')
     .option(...storeOption)

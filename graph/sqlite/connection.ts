@@ -1,11 +1,12 @@
 /**
- * A thin wrapper over the synchronous `libsql` driver, and the only file that imports it. It exists because the driver
+ * A thin wrapper over the synchronous `libsql` driver, and the only file that calls it. It exists because the driver
  * ends the whole process when it is handed a parameter that it does not know, or reads text that is not UTF-8: here
  * parameters are checked before they reach it, always go as one array, and rows come back as arrays, read from bytes.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import Database from 'libsql';
+import type Database from 'libsql';
 import { StemmaError } from '../model/errors.ts';
+import { sqliteDriver } from './driver.ts';
 import { asBytes, decodeRows, isQuery, type Row, type SqlValue } from './rows-as-bytes.ts';
 import { isBusy, translateError } from './sqlite-errors.ts';
 
@@ -30,7 +31,7 @@ export class Connection {
   constructor(location: string) {
     this.location = location;
     try {
-      this.#database = new Database(location);
+      this.#database = new (sqliteDriver())(location);
     } catch (error) {
       throw translateError(error, location);
     }

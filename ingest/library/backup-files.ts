@@ -7,8 +7,8 @@ import type { Connection } from '../../graph/sqlite/connection.ts';
 import { decisionsPathAtHome, findDecisions } from './decisions-file.ts';
 import type { Library } from './library.ts';
 
-/** Paths on this machine, by their name in the backup. */
-export type NamedFiles = ReadonlyMap<string, string>;
+/** Paths on this machine, or small contents, by their name in the backup. */
+export type NamedFiles = ReadonlyMap<string, string | Uint8Array>;
 
 const readMarks = 'read.json';
 const folders = ['lists', 'posted'];
@@ -45,18 +45,21 @@ export function packFiles(connection: Connection, files: NamedFiles): void {
   connection.exec(`DROP TABLE IF EXISTS copy.backup_files;
     CREATE TABLE copy.backup_files (name TEXT NOT NULL, part INTEGER NOT NULL, bytes BLOB, PRIMARY KEY (name, part))`);
   const buffer = Buffer.alloc(partBytes);
+  const insert = (name: string, part: number, bytes: Uint8Array) =>
+    connection.run('INSERT INTO copy.backup_files VALUES (?, ?, unhex(?))', [
+      name,
+      part,
+      Buffer.from(bytes).toString('hex'),
+    ]);
   for (const [name, path] of files) {
+    if (typeof path !== 'string') insert(name, 0, path);
     // A posted list may have been ingested meanwhile.
-    if (!existsSync(path)) continue;
+    if (typeof path !== 'string' || !existsSync(path)) continue;
     const file = openSync(path, 'r');
     try {
       for (let part = 0, size = 1; size > 0; part++) {
         size = readSync(file, buffer);
-        connection.run('INSERT INTO copy.backup_files VALUES (?, ?, unhex(?))', [
-          name,
-          part,
-          buffer.toString('hex', 0, size),
-        ]);
+        insert(name, part, buffer.subarray(0, size));
       }
     } finally {
       closeSync(file);

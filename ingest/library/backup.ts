@@ -1,5 +1,5 @@
 /** Copies of the library, made and brought back by SQLite itself, also while other processes use it. */
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { writeWhole } from '../../graph/files/write-whole.ts';
 import { isStemmaError, StemmaError } from '../../graph/model/errors.ts';
@@ -65,12 +65,33 @@ export async function extractFromBackup(file: string, pathOf: (name: string) => 
   }
 }
 
+/** The id of the library in a file; null if it is missing, damaged or of version 0.1. Changes nothing. */
+export function libraryIdOf(file: string): string | null {
+  if (!existsSync(file)) return null;
+  let connection: Connection | undefined;
+  try {
+    connection = new Connection(resolve(file));
+    return connection.get<[string]>('SELECT id FROM library_state')?.[0] ?? null;
+  } catch {
+    return null;
+  } finally {
+    connection?.close();
+  }
+}
+
 /**
  * Replaces everything in the library by what a backup holds, in one transaction, after the backup was read whole. What was
  * there before, damaged or not, is kept in a file beside it. A graph that followed the library is filled anew.
+ * @param keptWith more files for the backup of what is replaced
  * @throws StemmaError `not-found`, `bad-input`; `store-damaged`, `store-newer` for a file that is no whole backup; `store-busy`
  */
-export async function restoreLibrary(path: string, file: string, now: Date, home = dirname(path)): Promise<Restored> {
+export async function restoreLibrary(
+  path: string,
+  file: string,
+  now: Date,
+  home = dirname(path),
+  keptWith: NamedFiles = new Map(),
+): Promise<Restored> {
   checkReadable(file);
   const location = resolve(path);
   const time = now.toISOString().slice(0, 19).replaceAll(':', '-');
@@ -81,7 +102,10 @@ export async function restoreLibrary(path: string, file: string, now: Date, home
     openLibrary({ path: copy, create: false, safetyCopy: false }).close();
     const damagedFile = isDamaged(location) ? unusedName(location, `damaged-${time}`) : null;
     if (damagedFile !== null) await moveDatabase(location, damagedFile);
-    return { ...(await replaceLibrary(location, copy, home, unusedName(location, `before-${time}`))), damagedFile };
+    return {
+      ...(await replaceLibrary(location, copy, home, unusedName(location, `before-${time}`), keptWith)),
+      damagedFile,
+    };
   } finally {
     // stemma doctor removes it later, if a virus scanner holds it now.
     await removeDatabase(copy).catch(() => undefined);
@@ -93,6 +117,7 @@ async function replaceLibrary(
   copy: string,
   home: string,
   keptAs: string,
+  keptWith: NamedFiles,
 ): Promise<Omit<Restored, 'damagedFile'>> {
   const library = openLibrary({ path });
   const backup = new Connection(copy);
@@ -102,7 +127,7 @@ async function replaceLibrary(
     const keepFormer = () => {
       const before = library.size();
       const isEmpty = library.papers.count() + before.lists + files.size === 0;
-      if (!isEmpty) writeBackup(path, keptAs, files);
+      if (!isEmpty) writeBackup(path, keptAs, new Map([...files, ...keptWith]));
       return { before, formerFile: isEmpty ? null : keptAs, formerId: library.notes.state().library };
     };
     // An import refers to rows by their numbers from one transaction to the next.

@@ -52,8 +52,10 @@ export class Library {
   readonly graph: WorkGraph;
   readonly #connection: Connection;
   readonly #writers: Connection[] = [];
+  readonly #onClose: (() => void) | undefined;
 
-  constructor(connection: Connection) {
+  constructor(connection: Connection, onClose?: () => void) {
+    this.#onClose = onClose;
     this.#connection = connection;
     this.location = connection.location;
     this.lists = new ListRows(connection);
@@ -179,5 +181,6 @@ export class Library {
     if (!this.#connection.isOpen) return;
     this.#connection.settle();
     this.#connection.close();
+    this.#onClose?.();
   }
 }

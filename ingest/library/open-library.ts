@@ -14,10 +14,18 @@ export interface LibraryOptions {
   readonly safetyCopy?: boolean;
   /** Told, once each, of damaged text and of a long wait for another writer. */
   readonly onWarning?: (message: string) => void;
+  /** Called once, when the library is closed. */
+  readonly onClose?: () => void;
 }
 
 /** @throws StemmaError `not-found` (with `create: false`), `store-unavailable`, `store-damaged`, `store-newer`, `store-busy` */
-export function openLibrary({ path, create = true, safetyCopy = true, onWarning = () => {} }: LibraryOptions): Library {
+export function openLibrary({
+  path,
+  create = true,
+  safetyCopy = true,
+  onWarning = () => {},
+  onClose,
+}: LibraryOptions): Library {
   const connection = openStoreFile(path, {
     create,
     part: libraryPart,
@@ -29,7 +37,7 @@ export function openLibrary({ path, create = true, safetyCopy = true, onWarning 
     if (connection.get('SELECT 1 FROM library_state') === undefined)
       connection.run('INSERT OR IGNORE INTO library_state VALUES (1, ?, 0, 0)', [randomUUID()]);
     finishMigration(connection);
-    return new Library(connection);
+    return new Library(connection, onClose);
   } catch (error) {
     connection.close();
     throw error;

@@ -25,7 +25,7 @@ export function routeToWorkspace(
   const routers = new WeakMap<ServedWorkspace, RequestHandler>();
   return async (request, response, next) => {
     const name = workspaceName(response.locals.workspace ?? workspaces.first);
-    if (name === workspaces.first || isForWatchers(request.path)) return next();
+    if ((name === workspaces.first && workspaces.isFirstCurrent()) || isForWatchers(request.path)) return next();
     const workspace = await workspaces.get(name);
     const router = routers.get(workspace) ?? routerFor(workspace);
     routers.set(workspace, router);

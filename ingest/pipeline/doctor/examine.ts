@@ -6,8 +6,9 @@ import type { Stores } from '../../library/stores.ts';
 import { collectionInput } from '../journal.ts';
 import { worksOfNobody } from '../prune.ts';
 import { checkGraph } from './check-graph.ts';
-import { checkDecisions, checkLeftovers } from './check-home.ts';
+import { checkDecisions } from './check-home.ts';
 import { type Finding, someOf } from './finding.ts';
+import { checkLeftovers } from './leftovers.ts';
 
 export interface Examined extends Omit<Stores, 'library'> {
   /** null on a machine that only serves a graph. */
