@@ -5,7 +5,7 @@ const slow = [
   'test/{corpus,docs,tools}/**/*.test.ts',
   'test/api/made-up-requests.test.ts',
   'test/unit/ingest/pipeline/import/parquet.test.ts',
-  'test/cli/{backup,backup-workspaces,nothing-lost,bad-input,bibliographies,check,commands,kill*,lists,review,two-processes}.test.ts',
+  'test/cli/{backup,backup-workspaces,nothing-lost,own-files,bad-input,bibliographies,check,commands,kill*,lists,review,two-processes}.test.ts',
   'test/unit/borders.test.ts',
   'test/unit/graph/export/{other-tools,whole-*}.test.ts',
   'test/unit/ingest/read/{hostile,real-*}.test.ts',

@@ -98,7 +98,13 @@ async function ingestInputs(
 
 async function reportOf({ graph }: Stores, report: Noted<IngestReport>): Promise<Report> {
   const lists = report.lists.map(({ needsYou: _, ...list }) => list);
-  return { lists, graph: await graph.size(), complete: !isIncomplete(report), notes: report.notes };
+  return {
+    lists,
+    graph: await graph.size(),
+    complete: !isIncomplete(report),
+    notes: report.notes,
+    ...(report.changedKeys && { changedKeys: report.changedKeys }),
+  };
 }
 
 function selectionOf(request: ExportRequest): Selection {

@@ -38,9 +38,11 @@ export interface Report {
   readonly complete: boolean;
   /** What the sources did not answer, and whose data were used. */
   readonly notes: readonly string[];
+  /** Present when citation keys were replaced: by the user's own, or because two papers became one. */
+  readonly changedKeys?: readonly { readonly paper: string; readonly from: string; readonly to: string }[];
 }
 
-/** Papers by identifier or name, those of an answer, or those of a list. */
+/** Papers by identifier, citation key or name, those of an answer, or those of a list. */
 export type ExportRequest = (
   | { readonly ids: readonly string[] }
   | { readonly ask: string }

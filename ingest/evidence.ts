@@ -9,7 +9,10 @@ export type SourceRecord = Omit<PaperRecord, 'paper'> & {
 };
 
 /** A line of a record's reference list that has not been given to a work yet. */
-export type SourceReference = Omit<ReferenceString, 'paper' | 'rule' | 'confidence'>;
+export type SourceReference = Omit<ReferenceString, 'paper' | 'rule' | 'confidence'> & {
+  /** Of a reference that a list took over from a removed record: that record's key and the place in it. */
+  readonly takenFrom?: string;
+};
 
 export interface Evidence {
   readonly records: readonly SourceRecord[];

@@ -167,7 +167,7 @@ function addExport(program: Command): void {
   program
     .command('export')
     .description('write papers for reference managers, spreadsheets and graph tools')
-    .option('--ids <papers...>', 'papers: short names, titles, ids, DOIs')
+    .option('--ids <papers...>', 'papers: short names, titles, ids, DOIs, present or former citation keys')
     .option('--ask <question...>', 'the papers of an answer; a graph also has those asked about')
     .option('--list <list>', 'all papers of a reading list, by its id')
     .option('--all', 'every paper of the graph')

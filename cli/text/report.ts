@@ -1,6 +1,7 @@
 /** Describes the result of an ingest in a few lines. */
 
 import { printable } from '../../app/printable.ts';
+import { someOf } from '../../graph/export/bibtex-report.ts';
 import { shorten } from '../../graph/index.ts';
 import { quoted } from '../../graph/model/topic.ts';
 import type { IngestReport } from '../../ingest/index.ts';
@@ -15,7 +16,7 @@ export function describeReport(report: IngestReport): string {
     for (const warning of list.warnings) lines.push(`${list.title}: ${warning}`);
   }
   lines.push(...(report.topics ?? []).map(describeTopic), describeGraph(report));
-  lines.push(...describeLeft(report.left), ...describePdfs(report));
+  lines.push(...describeLeft(report.left), ...describePdfs(report), ...describeKeys(report));
   for (const list of report.lists) lines.push(...describeList(list));
   for (const { topic } of report.topics ?? []) lines.push(`What to read first: stemma plan ${quoted(topic)}`);
   return printable(`${lines.join('\n')}\n`);
@@ -31,6 +32,15 @@ function describeGraph({ papers, full, citations, changed, graphBehind }: Ingest
   if (graphBehind !== null) return `The library has it; the graph follows later: ${graphBehind}`;
   const isSame = changed.papers === 0 && changed.citations === 0 && changed.removedPapers === 0;
   return isSame ? `The graph has not changed: ${size}.` : `The graph now has ${size}.`;
+}
+
+function describeKeys({ changedKeys = [] }: IngestReport): string[] {
+  if (changedKeys.length === 0) return [];
+  const changes = changedKeys.map(({ from, to }) => `${from} is now ${to}`);
+  return [
+    `${counted(changes.length, 'citation key')} changed: ${someOf(changes)}.`,
+    '  A manuscript that cites the former keys keeps working with stemma export --format biblatex, which lists them in "ids".',
+  ];
 }
 
 /** Reports what the limits left out. */

@@ -21,7 +21,7 @@ import type { Meaning } from '../questions/names.ts';
 import type { ReadOptions } from '../questions/read-question.ts';
 import type { Understanding } from '../questions/understand.ts';
 import type { CountedPaper, GraphStore, Page } from '../store/graph-store.ts';
-import type { Bibliography, LibraryView, VersionEvidence } from './library-view.ts';
+import type { Bibliography, CitationKeys, LibraryView, VersionEvidence } from './library-view.ts';
 import type { ScopeLimits } from './memory/scope.ts';
 import type { CompareQuery } from './queries/compare/compare.ts';
 import type { CompareListsQuery } from './queries/compare/compare-lists.ts';
@@ -76,6 +76,8 @@ export interface Engine {
   bibliography(list: string): Bibliography | null;
   /** What the library knows of the versions of papers, by id; nothing without a library. */
   versionEvidence(ids: readonly string[]): ReadonlyMap<string, VersionEvidence>;
+  /** Absent without a library. */
+  readonly keys?: CitationKeys | undefined;
   /** Papers as they are stored, in the given order, each once; for exports. */
   storedPapers(ids: readonly string[]): Promise<readonly CountedPaper[]>;
   search(query: string, limit: number): Promise<readonly Paper[]>;

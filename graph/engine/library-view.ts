@@ -11,6 +11,14 @@ export interface LibraryView {
   bibliography(list: string): Bibliography | null;
   /** By id; imported papers have none. */
   versionEvidence(papers: readonly string[]): ReadonlyMap<string, VersionEvidence>;
+  readonly keys?: CitationKeys;
+}
+
+export interface CitationKeys {
+  /** The keys that papers had before their present one, by paper id. */
+  formerOf(papers: readonly string[]): ReadonlyMap<string, readonly string[]>;
+  /** Paper ids by present or former key. */
+  papersWith(keys: readonly string[]): ReadonlyMap<string, string>;
 }
 
 export type PrintedReference = Pick<

@@ -228,6 +228,7 @@ export function openEngine({
     lists: () => store.lists(),
     compareLists: (query) => compareLists(store, { limit: 20, ...query }),
     versionEvidence: (ids) => library?.versionEvidence(ids) ?? new Map(),
+    keys: library?.keys,
     bibliography: (list) => library?.bibliography(list) ?? null,
     list: (id) => listWithEntries(store, id, library),
     stats: () => statsOf(store),

@@ -3,6 +3,7 @@
  * stand in is what the two dialects differ in.
  */
 import type { PaperType, StoredPaper } from '../index.ts';
+import { TakenKeys } from '../names/citation-keys.ts';
 import { type CslName, others } from '../names/name-parts.ts';
 import { type CslItem, publishedWhole, toCsl } from './csl.ts';
 import { plainLine, toLatex, withRareAccents } from './latex.ts';
@@ -57,14 +58,21 @@ export function toBibtex(
   keys: ReadonlyMap<string, string>,
   dialect: BibtexDialect,
 ): string {
-  return papers.map((paper) => printEntry(paper, toCsl(paper, keys.get(paper.id)!), dialect)).join('\n');
+  const taken = new TakenKeys();
+  for (const key of keys.values()) taken.take(key);
+  // Biber takes the keys in `ids` as aliases of the entry, and refuses one that the file has twice.
+  const aliasesOf = ({ formerKeys = [] }: StoredPaper) =>
+    dialect === 'biblatex' ? formerKeys.filter((key) => taken.take(key)) : [];
+  return papers
+    .map((paper) => printEntry(paper, toCsl(paper, keys.get(paper.id)!), dialect, aliasesOf(paper)))
+    .join('\n');
 }
 
-function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): string {
+function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect, aliases: readonly string[]): string {
   const [type, venue] = formOf(paper.type, item, dialect);
   // Where the publisher stands beside it already.
   const venueField = venue === 'publisher' && item['container-title'] !== undefined ? 'booktitle' : venue;
-  const { note, ...further } = paper.print?.more ?? {};
+  const { note, ids: ownIds, ...further } = paper.print?.more ?? {};
   const notes = [note, paper.retracted === true ? 'Retracted' : undefined].filter((part) => part !== undefined);
   const known: readonly (readonly [string, string | undefined])[] = [
     ...wordFields(paper, item, venueField),
@@ -81,6 +89,7 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect): 
     ['url', verbatim(item.URL)],
     ['note', latex(notes.map(plainLine).join('. '))],
     ['abstract', latex(item.abstract)],
+    ['ids', [...new Set([...(ownIds?.match(/[^\s,{}\\%]+/g) ?? []), ...aliases])].join(', ')],
   ];
   const fields = [...known, ...furtherFields(further, dialect, known)].filter(([, value]) => value);
   // The name of a month is a macro, which styles print in their own way.

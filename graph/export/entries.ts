@@ -42,8 +42,12 @@ export async function citedVersions(
   for (let start = 0; start < papers.length; start += batchSize) {
     await nextTurn(signal);
     const batch = papers.slice(start, start + batchSize);
-    const evidence = engine.versionEvidence(batch.map(([{ id }]) => id));
-    versions.push(...batch.map(([paper, entry]) => citedVersion(paper, evidence.get(paper.id), entry)));
+    const ids = batch.map(([{ id }]) => id);
+    const [evidence, keys] = [engine.versionEvidence(ids), engine.keys?.formerOf(ids)];
+    for (const [paper, entry] of batch) {
+      const [version, formerKeys = []] = [citedVersion(paper, evidence.get(paper.id), entry), keys?.get(paper.id)];
+      versions.push(formerKeys.length === 0 ? version : { ...version, formerKeys });
+    }
   }
   return versions;
 }

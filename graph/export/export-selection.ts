@@ -22,7 +22,7 @@ import { completedText, idsIn, type Listed, listedEntries } from './export-list.
 import { exportPapers, graphFormats } from './export-papers.ts';
 
 export type Selection =
-  /** Identifiers, short names or titles. */
+  /** Identifiers, present or former citation keys, short names or titles. */
   | { readonly papers: readonly string[] }
   /** A question in words. */
   | { readonly question: string; readonly thisYear: number }
@@ -159,7 +159,7 @@ export async function selectedPapers(
 const mostNames = 200;
 
 /**
- * What is no identifier, and no id of this graph, is looked up as a name.
+ * What is no id of this graph, no citation key and no identifier is looked up as a name.
  * @throws StemmaError `too-large` for more names than a person writes
  */
 async function idsOfNames(
@@ -168,8 +168,9 @@ async function idsOfNames(
   signal: AbortSignal | undefined,
 ): Promise<string[]> {
   const known = await engine.store.papers(names);
-  const isId = (name: string) => known.has(name) || parseIdentifier(name) !== null;
-  const ids = new Map(names.map((name) => [name, name]));
+  const keyed = engine.keys?.papersWith(names.filter((name) => !known.has(name))) ?? new Map<string, string>();
+  const isId = (name: string) => known.has(name) || keyed.has(name) || parseIdentifier(name) !== null;
+  const ids = new Map(names.map((name) => [name, keyed.get(name) ?? name]));
   const called = [...ids.keys()].filter((name) => !isId(name));
   if (called.length > mostNames) {
     throw new StemmaError('too-large', `${called.length} papers are given by name; ${mostNames} may be.`, {

@@ -109,6 +109,8 @@ export interface StoredPaper {
   readonly id: string;
   /** Assigned once by the library; absent while neither title nor author is known. */
   readonly citationKey?: string;
+  /** The keys that it had before. Only the entries of an export have them. */
+  readonly formerKeys?: readonly string[];
   readonly title: string;
   /** Absent for a real title. The words of any other say nothing reliable about a topic. */
   readonly titleStatus?: TitleStatus;

@@ -8,6 +8,7 @@ export function viewOf(library: Library): LibraryView {
     recordsOf: (paper) => library.papers.recordsOf(paper),
     evidenceOf: (list) => new Map(library.lists.entries(list).map(({ key, evidence }) => [key, evidence])),
     versionEvidence: (papers) => library.papers.versionEvidence(papers),
+    keys: library.keys,
     bibliography: (id) => {
       const found = library.lists.find(id);
       return found === undefined ? null : ownBibliography(found.list);

@@ -153,6 +153,12 @@ export class Library {
     });
   }
 
+  /** Where lists came from, including those whose ingest failed and those that were removed. */
+  origins(): string[] {
+    const sql = "SELECT origin FROM read_lists UNION SELECT substr(id, 8) FROM journal WHERE id GLOB 'ingest:*'";
+    return this.#connection.all<[string]>(sql).flat();
+  }
+
   /** By start, then id. */
   jobs(kind?: string): Job[] {
     const sql = `SELECT body FROM journal ${kind === undefined ? '' : 'WHERE kind = ?'} ORDER BY started_at, id`;

@@ -94,6 +94,16 @@ export class PaperEvidence {
     );
   }
 
+  /** The references of one record, as they were given. */
+  printedBy(record: string): SourceReference[] {
+    const rows = this.#connection.all<[number, string]>(
+      `SELECT s.position, s.body FROM source_records AS r CROSS JOIN reference_strings AS s ON s.record = r.n
+         WHERE r.key = ? ORDER BY s.position`,
+      [record],
+    );
+    return rows.map(([order, body]) => ({ ...(JSON.parse(body) as SourceReference), record, order }));
+  }
+
   /** The strings that were taken to mean this paper, by record key and order. */
   referencesTo(paper: string, { limit }: { readonly limit: number }): ReferenceString[] {
     return this.#strings(

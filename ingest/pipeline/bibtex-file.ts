@@ -1,6 +1,7 @@
 /** A user's BibTeX file, to which entries are added. Its own bytes are never written again. */
 import { isUtf8 } from 'node:buffer';
-import { appendFile, readFile } from 'node:fs/promises';
+import { closeSync, existsSync, fstatSync, fsyncSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
@@ -12,12 +13,16 @@ import type { BibliographicRecord, PaperMention } from '../read/entry/read-item.
 import { readListText } from '../read/read-list-text.ts';
 import { toForms } from '../works/forms.ts';
 import { mergeForms } from '../works/merge-forms.ts';
+import { entryFinder } from './same-entry.ts';
 
 export interface BibtexFile {
   readonly keys: readonly string[];
   /** The file's key for each of these papers that it has in any version, by paper id. */
   find(papers: readonly StoredPaper[], graph: GraphStore): Promise<Map<string, string>>;
-  append(entries: string): Promise<void>;
+  /** The file's key for an exported entry that `find` missed, such as one without a title. */
+  findEntry(bibtex: string, formerKeys: readonly string[]): string | undefined;
+  /** Adds all of them, or leaves the file as it was. */
+  append(entries: string): void;
 }
 
 /** A missing file is empty. @throws StemmaError `bad-input` for a file that cannot be read or is no BibTeX */
@@ -29,7 +34,9 @@ export async function openBibtexFile(path: string): Promise<BibtexFile> {
   if (text.includes('\0') || (/^[ \t]*[^%\s]/m.test(text) && !/@\s*\w+\s*[{(]/.test(text))) {
     throw new StemmaError('bad-input', `${path} is not a BibTeX file in UTF-8 or Latin-1. It was not changed.`);
   }
-  const keys = splitBibtex(text).entries.map(({ label }) => label);
+  const { entries } = splitBibtex(text);
+  const keys = entries.map(({ label }) => label);
+  const findEntry = entryFinder(entries);
   const items = keys.length === 0 ? [] : readListText(text, { name: path, format: 'bibtex' }).items;
   return {
     keys,
@@ -39,12 +46,39 @@ export async function openBibtexFile(path: string): Promise<BibtexFile> {
         papers,
         graph,
       ),
-    async append(entries) {
+    findEntry: (bibtex, formerKeys) => findEntry(splitBibtex(bibtex).entries[0]!, formerKeys),
+    append(printed) {
       const gap = text === '' || /\n\r?\n$/.test(text.slice(-3)) ? '' : text.endsWith('\n') ? '\n' : '\n\n';
-      const added = (gap + entries).replaceAll('\n', text.includes('\r\n') ? '\r\n' : '\n');
-      await appendFile(path, isUtf8(bytes) ? added : toAscii(added)).catch((cause) => fail(path, 'written', cause));
+      const added = (gap + printed).replaceAll('\n', text.includes('\r\n') ? '\r\n' : '\n');
+      try {
+        appendWhole(path, bytes.length, isUtf8(bytes) ? added : toAscii(added));
+      } catch (cause) {
+        if (cause instanceof StemmaError) throw cause;
+        fail(path, 'written', cause as NodeJS.ErrnoException);
+      }
     },
   };
+}
+
+/** Writes in place, which keeps links, owner and permissions. @param size of the file when it was read */
+function appendWhole(path: string, size: number, text: string): void {
+  const isNew = !existsSync(path);
+  const file = openSync(path, isNew ? 'a' : 'r+');
+  try {
+    if (fstatSync(file).size !== size)
+      throw new StemmaError('store-busy', `Another program has just changed ${path}. Nothing was added; try again.`);
+    try {
+      const bytes = Buffer.from(text);
+      for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done, bytes.length - done, size + done);
+      fsyncSync(file);
+    } catch (error) {
+      ftruncateSync(file, size);
+      if (isNew) rmSync(path, { force: true });
+      throw error;
+    }
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** By the rules that merge works, and by all identifiers that the graph has for a paper. */
@@ -78,5 +112,5 @@ function toRecord(key: string, source: string, fields: BibliographicRecord): Sou
 }
 
 function fail(path: string, what: string, cause: NodeJS.ErrnoException): never {
-  throw new StemmaError('bad-input', `${path} cannot be ${what} (${cause.code}).`, { cause });
+  throw new StemmaError('bad-input', `${path} cannot be ${what} (${cause.code}). It was not changed.`, { cause });
 }

@@ -7,6 +7,7 @@ import type { ListSummary, ReadingList, StoredEntry } from '../../graph/model/re
 import { summarizeList } from '../../graph/model/reading-list.ts';
 import type { Evidence } from '../evidence.ts';
 import { checkDecided } from '../library/decisions-check.ts';
+import type { ChangedKey } from '../library/key-rows.ts';
 import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
 import { type OnIngestEvent, stageProgress } from '../progress.ts';
@@ -30,6 +31,7 @@ import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
 import { Stages } from './online/stages.ts';
 import { type FetchedPdfs, fetchPdfs, type PdfFetching } from './pdfs/fetch-pdfs.ts';
+import { atNewOrigins, withFormerPdfs } from './pdfs/former-pdfs.ts';
 import { withAllPdfsRead } from './pdfs/list-pdfs.ts';
 import { evidenceOfPdfs } from './pdfs/pdf-evidence.ts';
 import { countOffered, wantedByList } from './pdfs/wanted-pdfs.ts';
@@ -58,6 +60,8 @@ export interface IngestReport extends Followed {
   })[];
   /** Present when topics were fetched. */
   readonly topics?: readonly TopicReport[];
+  /** Present when citation keys were replaced: by the user's own, or because two papers became one. */
+  readonly changedKeys?: readonly ChangedKey[];
   /** What networked sources could not say. */
   readonly online: PartsMissing;
   /** Works that the limits of the expansion left. */
@@ -85,11 +89,12 @@ export interface IngestOptions {
 export async function ingest(stores: Stores, given: IngestRequest, options: IngestOptions = {}): Promise<IngestReport> {
   const topics = await fetchTopics(given, options);
   const topicAt = new Map(topics.map(({ list }) => [list.origin, list]));
-  const request = await withAllPdfsRead(
+  const withPdfs = await withAllPdfsRead(
     { ...given, lists: given.lists.map((list) => topicAt.get(list.origin) ?? list) },
     { ...options, deadlineMs: given.pdfDeadlineMs },
   );
   const { library } = stores;
+  const request = await withFormerPdfs(library, withPdfs);
   const { onEvent = () => {}, signal } = options;
   const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
   onEvent({ type: 'stage', stage: 'read', done: lists.given.length, total: lists.given.length });
@@ -154,7 +159,8 @@ async function withCitedRecords(
     options,
   );
   const { changed } = after.changed.papers > report.changed.papers ? after : report;
-  return { ...after, changed, lists: report.lists, left: report.left };
+  const changedKeys = [...(report.changedKeys ?? []), ...(after.changedKeys ?? [])];
+  return { ...after, changed, lists: report.lists, left: report.left, ...(changedKeys.length > 0 && { changedKeys }) };
 }
 
 /** Runs after the lists are stored, so that an interrupted download loses nothing. */
@@ -205,7 +211,7 @@ async function mergeFound(
   request: IngestRequest,
   found: Found,
   { onEvent = () => {}, signal }: IngestOptions,
-): Promise<Pick<IngestReport, 'lists'>> {
+): Promise<Pick<IngestReport, 'lists' | 'changedKeys'>> {
   if (request.isWanted?.() === false) {
     throw new StemmaError('internal', 'Another process has done this ingest meanwhile; nothing was written.');
   }
@@ -215,8 +221,12 @@ async function mergeFound(
   const formerly = checkDecided(parseListDecisions(storedDecisions(library))).decided;
   for (const id of removeLists) decisions.delete(id);
   onEvent({ type: 'stage', stage: 'merge', done: 0, total: 1 });
-  const removed = library.lists.some(removeLists);
-  const { inForce } = await updateLibrary(library, {
+  // What a moved folder has under its former origin goes; the list comes back under its id.
+  const moved = lists.given.filter((_, at) => request.lists[at]!.pdfs?.movedFrom !== undefined);
+  const removed = library.lists
+    .some([...removeLists, ...moved.map(({ list }) => list.id)])
+    .filter(({ origin }) => moved.every(({ list }) => list.origin !== origin));
+  const { inForce, changedKeys } = await updateLibrary(library, {
     evidence: gatherEvidence(library, request, found),
     given: lists.given,
     removed,
@@ -232,6 +242,7 @@ async function mergeFound(
   onEvent({ type: 'stage', stage: 'merge', done: 1, total: 1 });
   const isKnown = (id: string) => library.papers.find([id]).size > 0 || library.evidence.records([id]).size > 0;
   return {
+    ...(changedKeys.length > 0 && { changedKeys }),
     lists: lists.given.map((list) =>
       listReport(library, { ...list, warnings: [...list.warnings, ...inForce.warningsFor(list.list.id, isKnown)] }),
     ),
@@ -243,20 +254,31 @@ function gatherEvidence(library: Library, { collections, lists }: IngestRequest,
   const papers = collections.flatMap((collection) => collection.papers);
   const online = joinStored(library, found.online);
   const read = lists.flatMap((list) => list.pdfs?.read ?? []);
-  const pdfs = evidenceOfPdfs(read, [...found.records, ...online.records]);
+  const pdfs = [
+    evidenceOfPdfs(read, [...found.records, ...online.records]),
+    ...lists.flatMap((list) => list.pdfs?.kept ?? []),
+  ];
   return {
-    records: [...papers.map(({ record }) => record), ...found.records, ...online.records, ...pdfs.records],
+    records: [
+      ...papers.map(({ record }) => record),
+      ...found.records,
+      ...online.records,
+      ...pdfs.flatMap(({ records }) => records),
+    ],
     references: [
       ...papers.flatMap(({ references }) => references),
       ...online.references,
       ...found.references,
-      ...pdfs.references,
+      ...pdfs.flatMap(({ references }) => references),
     ],
   };
 }
 
-function keptLists(library: Library, { removeLists = [] }: IngestRequest): ReadingList[] {
-  return library.lists.all().filter(({ id }) => !removeLists.includes(id));
+function keptLists(library: Library, { lists, removeLists = [] }: IngestRequest): ReadingList[] {
+  return atNewOrigins(
+    library.lists.all().filter(({ id }) => !removeLists.includes(id)),
+    lists,
+  );
 }
 
 function listReport(library: Library, { list, warnings }: ReadList): IngestReport['lists'][number] {

@@ -7,6 +7,7 @@ import { StemmaError } from '../../graph/model/errors.ts';
 import { checkLength, checkListSize } from '../../graph/model/input-limits.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import { topicIn } from '../../graph/model/topic.ts';
+import type { Evidence } from '../evidence.ts';
 import { assignListIds } from '../library/list-ids.ts';
 import type { PostedList } from '../library/posted-lists.ts';
 import { postedAsFile } from '../library/upgrade/posted-files.ts';
@@ -52,6 +53,12 @@ export interface ListText {
     readonly warnings: readonly string[];
     /** Files that the next run tries again. */
     readonly toRetry: number;
+    /** Paths of files and folders that could not be read this time. */
+    readonly unread: readonly string[];
+    /** What an earlier run read there. */
+    readonly kept?: Evidence;
+    /** The origin that the library has for this folder, if it was moved. */
+    readonly movedFrom?: string;
   };
 }
 

@@ -5,6 +5,7 @@
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import type { Evidence } from '../evidence.ts';
 import type { ListDecisions } from '../library/decisions.ts';
+import type { ChangedKey } from '../library/key-rows.ts';
 import type { Library } from '../library/library.ts';
 import type { Decided } from '../works/clusters.ts';
 import { type DecisionsInForce, putInForce } from './decisions-in-force.ts';
@@ -34,6 +35,7 @@ export interface LibraryUpdated {
   readonly inForce: DecisionsInForce;
   /** Records and strings that were new, different or gone. */
   readonly changed: number;
+  readonly changedKeys: readonly ChangedKey[];
 }
 
 export async function updateLibrary(library: Library, update: LibraryUpdate): Promise<LibraryUpdated> {
@@ -75,7 +77,7 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
   library.notes.note({
     lists: [...new Set([...removed, ...given.map(({ list }) => list)].map(({ id }) => id)), ...changedLists],
   });
-  return { inForce, changed: written.records + written.references };
+  return { inForce, changed: written.records + written.references, changedKeys: written.changedKeys };
 }
 
 /** Records of the PDFs that their list no longer has. */

@@ -26,6 +26,10 @@ export function errorHandler(log: Log | undefined, hidePaths: (text: string) => 
       .status(status)
       .set({ ...problem.headers, 'Cache-Control': 'no-store' })
       .type('application/problem+json')
-      .send(hidePaths(JSON.stringify(problemBody(problem, request.originalUrl.slice(0, 2000)))));
+      .send(
+        (response.locals.hidePaths ?? hidePaths)(
+          JSON.stringify(problemBody(problem, request.originalUrl.slice(0, 2000))),
+        ),
+      );
   };
 }

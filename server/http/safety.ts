@@ -72,10 +72,9 @@ function isFollowedLink({ method, headers }: Request): boolean {
  * opens a closed server asks its user for a name and a password: the token is the password, and any name will do.
  */
 export function requireToken(config: Exposure) {
-  const { token } = config;
   return (request: Request, _response: Response, next: NextFunction): void => {
     const { scheme, secret } = credentials(request.headers.authorization);
-    if (token === null || (secret !== undefined && sameText(secret, token))) {
+    if (hasToken(request, config)) {
       next();
       return;
     }
@@ -85,6 +84,11 @@ export function requireToken(config: Exposure) {
       headers: { 'WWW-Authenticate': `${asksUser ? 'Basic' : 'Bearer'} realm="stemma"` },
     });
   };
+}
+
+export function hasToken({ headers }: Request, { token }: Exposure): boolean {
+  const { secret } = credentials(headers.authorization);
+  return token === null || (secret !== undefined && sameText(secret, token));
 }
 
 function credentials(header = ''): { readonly scheme?: string; readonly secret?: string } {

@@ -3,13 +3,13 @@ import express, { type IRouter, type NextFunction, type Request, type RequestHan
 import { checkInput } from './check-input.ts';
 import { EventsReply, sendEvents } from './events.ts';
 import { Gate } from './gate.ts';
-import { pathHider } from './hide-paths.ts';
+import { pathHider, strictPathHider } from './hide-paths.ts';
 import { KeptAnswers } from './kept-answers.ts';
 import { noteRoute } from './observe.ts';
 import { HttpProblem } from './problem.ts';
 import { requestSignal } from './request-signal.ts';
 import { type AnyRoute, expressPath, FileReply, type ServerContext } from './route.ts';
-import { requireToken } from './safety.ts';
+import { hasToken, requireToken } from './safety.ts';
 import { AnswerText, sendText } from './send-text.ts';
 
 /** In bytes: 5,000 ids of ordinary length fit. */
@@ -49,8 +49,11 @@ function requireJson(request: Request, _response: Response, next: NextFunction):
 
 function answer(route: AnyRoute, context: ServerContext, kept: KeptAnswers, timeLimitMs: number): RequestHandler {
   const gate = route.heavy === true ? new Gate(heavyQuestions) : undefined;
-  const hidePaths = pathHider(context.config);
+  const [forOwner, forAnybody] = [pathHider(context.config), strictPathHider(context.config, context.library)];
   return async (request, response) => {
+    // A kept answer may go to anybody.
+    const hidePaths = route.isKept !== true && hasToken(request, context.config) ? forOwner : forAnybody;
+    response.locals.hidePaths = hidePaths;
     const input = readInput(route, request);
     const ask = async (signal: AbortSignal) => {
       const work = () => route.handle(input, { ...context, signal });

@@ -4,7 +4,7 @@ import { afterAll, describe, expect, inject, it } from 'vitest';
 import { openStore } from '../../graph/store/open-store.ts';
 import { migrateNeo4j } from '../../ingest/library/upgrade/former-neo4j.ts';
 import { dumpDatabase, loadDatabase, resetDatabase } from '../released/neo4j-dump.mjs';
-import { expectWhole, fixture, homeWith, releases } from '../released/releases.ts';
+import { expectNamesKept, expectWhole, fixture, homeWith, releases } from '../released/releases.ts';
 import { contentsOf } from '../support/library-contents.ts';
 import { connect } from '../support/neo4j-server.ts';
 
@@ -29,6 +29,16 @@ async function storeOf(release, moreFiles = {}) {
 it.each(releases)('a store of release %s opens whole', async (release) => {
   const place = await storeOf(release);
   await expectWhole(place, place.shown);
+});
+
+it.each(releases)('a store of release %s keeps every id and citation key through new ingests', async (release) => {
+  const place = await storeOf(release);
+  const { records } = await driver.executeQuery('MATCH (p:Paper) RETURN p.id');
+  await expectNamesKept(
+    place,
+    place.shown,
+    records.map((row) => row.get(0)),
+  );
 });
 
 describe('a store of 0.1', () => {

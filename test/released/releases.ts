@@ -6,6 +6,8 @@ import { expect, onTestFinished, vi } from 'vitest';
 import { readConfig } from '../../app/config.ts';
 import { closeStores, openForQuestions } from '../../app/session.ts';
 import { createProgram } from '../../cli/program/program.ts';
+import { followLibrary } from '../../ingest/pipeline/follow-library.ts';
+import { removeEvidence } from '../../ingest/pipeline/prune.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
 const folder = join(import.meta.dirname, '../fixtures/releases');
@@ -83,4 +85,29 @@ export async function expectWhole(place, shown) {
   await expectLists(stores, shown);
   await expectKeys(place, shown);
   expect(await place.stemma('doctor')).toMatchObject({ status: 0, stdout: 'Nothing is wrong.\n' });
+}
+
+/**
+ * Every id and citation key of the release leads to its paper after new ingests, also when a better reader changes ids.
+ * @param ids as the release stored them
+ */
+export async function expectNamesKept(place, shown, ids) {
+  expect(ids).toHaveLength(shown.stats.papers);
+  await place.stemma('ingest coast.md own.bib --bibliography papers.jsonl');
+  const { library, graph } = await place.open();
+  const [{ key }] = library.papers.recordsOf('doi:10.1145/279227.279229');
+  const references = library.papers.printedBy(key).map((reference) => ({ ...reference, authors: [], year: null }));
+  await library.transaction((writer) => removeEvidence(writer, { evidence: { records: [], references } }));
+  await followLibrary(library, graph);
+  const present = await graph.resolve(ids);
+  expect(ids.filter((id) => !present.has(id))).toEqual([]);
+  expect(ids.filter((id) => id.startsWith('title:') && present.get(id) !== id).length).toBeGreaterThan(5);
+  const keys = shown.exported.map(({ id }) => id);
+  // The key of the user's own file may have replaced one.
+  const { stdout } = await place.stemma('export --format biblatex --ids', ...keys);
+  const [entries, former] = [/(?<=^@\w+\{)[^,]+/gm, /(?<=^ {2}ids = \{)[^}]+/gm].map(
+    (part) => stdout.match(part) ?? [],
+  );
+  expect(entries).toHaveLength(keys.length);
+  expect([...entries, ...former.flatMap((list) => list.split(', '))]).toEqual(expect.arrayContaining(keys));
 }

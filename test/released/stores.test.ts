@@ -7,7 +7,7 @@ import { ingest } from '../../ingest/pipeline/ingest.ts';
 import { postedList } from '../../ingest/pipeline/list-input.ts';
 import { readBibliographyLine } from '../../ingest/sources/bibliography/bibliography-line.ts';
 import { smallBibliography } from '../support/small-bibliography.ts';
-import { expectKeys, expectLists, expectWhole, fixture, homeWith, releases } from './releases.ts';
+import { expectKeys, expectLists, expectNamesKept, expectWhole, fixture, homeWith, releases } from './releases.ts';
 
 const none = { lists: [], collections: [], sources: [] };
 
@@ -16,6 +16,14 @@ describe.each(releases)('a home of release %s', (release) => {
 
   it('opens whole', async () => {
     await expectWhole(await homeWith(files), shown);
+  });
+
+  it('keeps every id and citation key through new ingests', async () => {
+    const place = await homeWith(files);
+    const old = new Connection(join(place.home, 'stemma.db'));
+    const ids = old.all('SELECT id FROM papers').flat();
+    old.close();
+    await expectNamesKept(place, shown, ids);
   });
 
   it('keeps a list and its decisions when it is posted again', async () => {

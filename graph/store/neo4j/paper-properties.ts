@@ -35,7 +35,7 @@ const list: Field = { type: 'string[]', read: (value) => (Array.isArray(value) ?
 const nullable = (field: Field): Field => ({ ...field, empty: null });
 const among = (values: readonly unknown[]) => (value: unknown) => (values.includes(value) ? value : null);
 
-const own: Table<Omit<StoredPaper, 'id' | 'authors' | 'identifiers' | 'print' | 'notes'>> = {
+const own: Table<Omit<StoredPaper, 'id' | 'authors' | 'identifiers' | 'print' | 'notes' | 'formerKeys'>> = {
   title: { ...string, read: (value) => text(value) ?? '' },
   titleStatus: { ...string, read: among(titleStatuses) },
   citationKey: string,

@@ -33,7 +33,7 @@ export function wantsDemo(library: Library): boolean {
 
 /**
  * Removes the demo, and what was fetched only for its sake, in one transaction. Demo papers that the user's lists name stay
- * with their reference lists, as in a home that never had the demo.
+ * with their reference lists, and their exports do not change.
  */
 export async function removeDemo(stores: Stores, { onEvent, signal }: IngestOptions = {}): Promise<Followed> {
   onEvent?.({ type: 'stage', stage: 'merge', done: 0, total: 1 });
@@ -56,21 +56,27 @@ async function removeFrom(library: Library): Promise<void> {
   library.putJobs(library.jobs('ingest').flatMap((job) => (isDemoJob(job.id) ? { ...job, kind: removedKind } : [])));
   await removeEvidence(library, { removed: library.lists.all().filter(isDemoList) });
   const unlisted = library.graph.recordsBeyond(new Set(library.graph.listed()));
-  await removeEvidence(library, {
-    removedRecords: unlisted.filter((key) => key.startsWith(prefix)),
-    evidence: { records: [], references: library.lists.all().flatMap((list) => listedStubs(library, list)) },
-  });
+  const removed = new Set(unlisted.filter((key) => key.startsWith(prefix)));
+  const references = library.lists.all().flatMap((list) => takenOver(library, list, removed));
+  await removeEvidence(library, { removedRecords: [...removed], evidence: { records: [], references } });
   await removeEvidence(library, { removedRecords: recordsOfNobody(library).filter((key) => !orphans.has(key)) });
 }
 
-/** A line may mean a paper that only the demo's reference lists know. The list takes those references over. */
-function listedStubs(library: Library, list: ReadingList): SourceReference[] {
+/**
+ * The references of removed records to the papers of a list. They may be all that is known of a paper, and its BibTeX takes
+ * pages and type from them.
+ */
+function takenOver(library: Library, list: ReadingList, removed: ReadonlySet<string>): SourceReference[] {
   const { papers } = library.papers.described(library.lists.entries(list.id).flatMap((entry) => entry.papers));
+  const earlier = library.papers.printedBy(keptKey(list));
+  const known = new Set(earlier.map(({ takenFrom }) => takenFrom));
   return papers
-    .filter(({ status }) => status === 'stub')
     .flatMap(({ id }) => library.papers.referencesTo(id, { limit: -1 }))
-    .filter(({ record }) => record.startsWith(prefix))
-    .map(({ raw, title, authors, year, venue, identifiers }, at) => {
-      return { record: keptKey(list), order: at + 1, raw, title, authors, year, venue, identifiers };
-    });
+    .filter(({ record, order }) => removed.has(record) && !known.has(`${record} ${order}`))
+    .map(({ paper: _p, rule: _r, confidence: _c, influence: _i, ...printed }, at) => ({
+      ...printed,
+      record: keptKey(list),
+      order: earlier.length + at + 1,
+      takenFrom: `${printed.record} ${printed.order}`,
+    }));
 }

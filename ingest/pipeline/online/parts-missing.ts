@@ -17,6 +17,8 @@ export interface PartsMissing {
   readonly stages: readonly StageCount[];
 }
 
+const noRequests: SourceRequests = { sent: 0, fromCache: 0, answered: 0, failed: 0 };
+
 export function namedParts(sources: readonly MetadataSource[], stages: readonly StageCount[] = []): PartsMissing {
   const online = sources.filter(({ capabilities }) => capabilities.needsNetwork);
   const problems = online.flatMap((source) => source.problems?.() ?? []);
@@ -34,7 +36,8 @@ export function namedParts(sources: readonly MetadataSource[], stages: readonly 
     missing: noNetwork ? [] : failed,
     notAsked: problems.length - failed.length,
     noNetwork,
-    requests,
+    // Programs for version 0.2 read `dblp`, which was asked by default then.
+    requests: online.length === 0 ? requests : { ...requests, dblp: requests.dblp ?? noRequests },
     drops: Object.fromEntries(drops),
     stages,
   };

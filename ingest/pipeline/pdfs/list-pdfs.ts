@@ -39,7 +39,12 @@ export async function withPdfsRead(list: ListText, options: ListPdfOptions = {})
   for (const { name, paper } of read)
     if (paper.references.length === 0) warnings.push(`${name}: no reference list was found.`);
   const toRetry = readings.filter((reading) => 'fault' in reading && isTransient(reading.fault)).length;
-  const pdfs = { read, warnings, toRetry };
+  const unread = files.flatMap((file, at) => {
+    const reading = readings[at]!;
+    const isAway = 'fault' in reading && (reading.fault === 'unreadable' || isTransient(reading.fault));
+    return isAway && 'path' in file ? file.path : [];
+  });
+  const pdfs = { read, warnings, toRetry, unread };
   if (list.format !== 'pdfs') return { ...list, pdfs };
   if (read.length === 0) throw new StemmaError('bad-input', shortened(warnings).join('\n'));
   const sectionOf = (name: string) => (list.adds === true ? [] : name.split('/').slice(0, -1));

@@ -60,8 +60,10 @@ export async function folderPdfs(root: string): Promise<LocalPdf[]> {
     const names = (await readdir(folder)).filter((name) => !name.startsWith('.') && name !== 'node_modules').sort();
     const subfolders: string[] = [];
     for (const name of names) {
-      if ((await stat(join(folder, name)).catch(() => null))?.isDirectory()) subfolders.push(`${below}${name}/`);
-      else if (hasPdfEnding(name)) found.push(await localPdf(join(root, below, name), below + name));
+      const info = await stat(join(folder, name)).catch(() => null);
+      if (info?.isDirectory()) subfolders.push(`${below}${name}/`);
+      // A link whose target is away may lead to PDFs.
+      else if (info === null || hasPdfEnding(name)) found.push(await localPdf(join(root, below, name), below + name));
     }
     for (const subfolder of subfolders) if (found.length <= maxFolderPdfs) await visitOrReport(subfolder);
   }

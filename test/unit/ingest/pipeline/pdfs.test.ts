@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdir, readdir, readFile, rm, symlink, truncate, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm, symlink, truncate, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -67,11 +67,11 @@ describe('a folder', () => {
     const { findings } = await checkList(stores, { list: id, sources: [], links: null });
     expect(findings).toMatchObject([{ kind: 'missing', subject: expect.stringContaining('A theory of tides') }]);
 
-    // With no time to read, only cached files can succeed.
+    // With no time to read, only cached files can succeed. The changed one stays as it was read; the deleted one goes.
     await writeFile(join(folder, 'later/beacon.PDF'), 'something private');
     await expect(ingestedPdf(stores.library, home, beaconId)).rejects.toThrow('moved or changed');
     await rm(join(folder, 'later/compass.pdf'));
-    expect(await add('', { pdfDeadlineMs: 0 })).toMatchObject({ full: 1, citations: 1, pdfsToRetry: 1 });
+    expect(await add('', { pdfDeadlineMs: 0 })).toMatchObject({ full: 2, citations: 3, pdfsToRetry: 1 });
     expect(await readFile(join(folder, 'anchor.pdf'))).toEqual(paperPdf(anchor));
     expect(await add('', { lists: [], removeLists: [id] })).toMatchObject({ papers: 0 });
   });
@@ -219,4 +219,50 @@ it('checks the references of a manuscript', async () => {
   const answered = { name: 'crossref', capabilities: { needsNetwork: true } };
   const { findings } = await checkList(stores, { list: lists[0].id, sources: [answered], links: null });
   expect(findings.map(({ line, kind }) => `${line} ${kind}`)).toEqual(['1 unresolved', '2 retracted', '3 published']);
+});
+
+describe('PDFs that were read before', () => {
+  const files = { 'papers/anchor.pdf': paperPdf(anchor), 'disk/beacon.pdf': paperPdf(beacon) };
+
+  it('stay while their disk is away, also when their folder moves, and go when they are deleted', async () => {
+    const { stores, home, folder, add } = await setUp(files);
+    const at = (name) => join(folder, name);
+    await symlink(at('disk'), at('papers/ext'), 'junction');
+    const { papers, citations, lists } = await add('papers');
+    const whole = { papers, citations, lists: [{ id: lists[0].id, matched: 2 }] };
+    await rename(at('disk'), at('away'));
+    const without = await add('papers');
+    expect(without).toMatchObject(whole);
+    expect(without.lists[0].warnings[0]).toMatch(/^Kept .*ext.beacon\.pdf/);
+    await rename(at('papers'), at('moved'));
+    expect(await add('moved')).toMatchObject(whole);
+    await rename(at('away'), at('disk'));
+    expect(await ingestedPdf(stores.library, home, beaconId)).toEqual(paperPdf(beacon));
+    await rm(at('disk/beacon.pdf'));
+    expect((await add('moved')).lists).toMatchObject([
+      { matched: 1, warnings: [expect.stringMatching(/^Removed .*beacon/)] },
+    ]);
+    expect(stores.library.evidence.keysFrom('pdf:')).toHaveLength(1);
+  });
+
+  it('keep their list, with its decisions, when the folder moves; a copy is another list', async () => {
+    const { stores, folder, add } = await setUp({ ...files, 'copy/anchor.pdf': paperPdf(anchor) });
+    const [{ id }] = (await add('papers')).lists;
+    const [{ key, text }] = stores.library.lists.entries(id);
+    const entries = { [key]: { text, notAPaper: true, decided: '2026-01-01' } };
+    await writeFile(join(folder, 'papers.stemma.json'), JSON.stringify({ version: 1, list: id, entries }));
+    await add('papers');
+    await rename(join(folder, 'papers'), join(folder, 'renamed'));
+    expect((await add('renamed')).lists).toMatchObject([{ id, notAPaper: 1 }]);
+    await add('copy');
+    expect((await stores.graph.lists()).map((list) => list.id)).toEqual(['copy', id]);
+  });
+
+  it('stay with the entry of a bibliography whose attachments are away', async () => {
+    const entry = `@article{b, title = {${beacon.title}}, year = 2008,\n file = {disk/beacon.pdf}\n}\n`;
+    const { folder, add } = await setUp({ ...files, 'refs.bib': entry });
+    const { citations } = await add('refs.bib');
+    await rename(join(folder, 'disk'), join(folder, 'away'));
+    expect([citations > 0, (await add('refs.bib')).citations]).toEqual([true, citations]);
+  });
 });

@@ -1,5 +1,15 @@
 import { expect, it } from 'vitest';
-import { collectionInput, hasDemo, ingest, removeDemo, runInputs, wantsDemo } from '../../../../../ingest/index.ts';
+import { exportSelection } from '../../../../../graph/export/export-selection.ts';
+import { openEngine } from '../../../../../graph/index.ts';
+import {
+  collectionInput,
+  hasDemo,
+  ingest,
+  removeDemo,
+  runInputs,
+  viewOf,
+  wantsDemo,
+} from '../../../../../ingest/index.ts';
 import { readBibliographyLine } from '../../../../../ingest/sources/bibliography/bibliography-line.ts';
 import { bibliographyOf } from '../../../../../ingest/sources/bibliography/bibliography-source.ts';
 import { contentsOf } from '../../../../support/library-contents.ts';
@@ -8,9 +18,12 @@ import { temporaryStores } from '../../../../support/temporary-store.ts';
 const clocks = { title: 'Ordering events with logical clocks', authors: ['Ada Alfa'], year: 1978 };
 const quorums = { title: 'Agreement through overlapping quorums', authors: ['Bo Bravo'], year: 1990 };
 const leaders = { title: 'Replicated logs under a strong leader', authors: ['Cy Charlie'], year: 2014 };
-const printed = (paper) => ({ ...paper, raw: `${paper.authors}. ${paper.title}. ${paper.year}.` });
+const printed = (paper) => ({
+  ...paper,
+  raw: `${paper.authors}. ${paper.title}. Journal of Logs, 4(2):11-29, ${paper.year}.`,
+});
 const lines = [
-  { key: 'quorums', ...quorums, references: [printed(clocks)] },
+  { key: 'quorums', ...quorums, venue: 'Journal of Logs', type: 'article-journal', references: [printed(clocks)] },
   { key: 'leaders', ...leaders, references: [printed(quorums)] },
 ];
 const collection = bibliographyOf(
@@ -54,6 +67,20 @@ it("keeps a listed paper that only the demo's references know, as long as its li
   expect(stores.library.lists.entries(id)).toMatchObject([{ status: 'matched', papers }]);
   expect((await addOwn(stores, clocks)).lists[0].matched).toBe(1);
   expect((await ingest(stores, { lists: [], collections: [], sources: [], removeLists: [id] })).papers).toBe(0);
+});
+
+it('removing the demo keeps the pages that its references gave a listed paper', async () => {
+  const stores = await temporaryStores();
+  await addDemo(stores);
+  await addOwn(stores, quorums);
+  const engine = openEngine({ store: stores.graph, library: viewOf(stores.library) });
+  const exported = () => exportSelection(engine, { list: 'posted-mine' }, 'bibtex');
+  const before = await exported();
+  expect(before).toMatch(/^@\w+.*pages = \{11--29\}/s);
+  for (const change of [removeDemo, addDemo, removeDemo]) {
+    await change(stores);
+    expect(await exported()).toBe(before);
+  }
 });
 
 it('a start wants the demo in an empty home, but not beside own papers or after it was removed', async () => {
