@@ -1,4 +1,5 @@
 /** A list as its reader sees it, before anything is looked up. */
+import type { PrintDetails } from '../../graph/model/paper.ts';
 import type { EntryKind } from '../../graph/model/reading-list.ts';
 import { authorNames } from '../evidence.ts';
 import type { CitedReference, PaperMention, ReadItem } from '../read/entry/read-item.ts';
@@ -10,6 +11,8 @@ interface PreviewWork {
   readonly authors: readonly string[];
   readonly year: number | null;
   readonly venue: string | null;
+  readonly volume: string | null;
+  readonly pages: string | null;
   readonly doi: string | null;
 }
 
@@ -19,7 +22,9 @@ export interface PreviewReference extends PreviewWork {
   readonly mentions: number | null;
 }
 
-export interface PreviewEntry extends PreviewWork {
+export interface PreviewEntry extends Omit<PreviewWork, 'pages'> {
+  /** As printed; of a PDF, their number. */
+  readonly pages: string | number | null;
   readonly line: number;
   readonly kind: EntryKind;
   readonly arxiv: string | null;
@@ -44,13 +49,35 @@ export function previewList(input: ListText): ListPreview {
 }
 
 function toEntry({ line, kind, text }: ReadItem, mention?: PaperMention): PreviewEntry {
-  const { title = text, authors = [], year = null, venue = null, identifiers, references } = mention ?? {};
+  const { title = text, authors = [], year = null, venue = null, identifiers, references, print } = mention ?? {};
   const { doi = null, arxiv = null, pmid = null } = identifiers ?? {};
   const cited = references && { references: references.map(toReference) };
-  return { line, kind, title: title || null, authors, year, venue, doi, arxiv, pmid, ...cited };
+  return { line, kind, title: title || null, authors, year, venue, doi, arxiv, pmid, ...numbersOf(print), ...cited };
 }
 
-function toReference({ raw, title, authors, year, venue, identifiers, influence }: CitedReference): PreviewReference {
+function toReference({
+  raw,
+  title,
+  authors,
+  year,
+  venue,
+  identifiers,
+  influence,
+  print,
+}: CitedReference): PreviewReference {
   const mentions = influence?.mentions ?? null;
-  return { raw, title, authors: authorNames(authors), year, venue, doi: identifiers.doi ?? null, mentions };
+  return {
+    raw,
+    title,
+    authors: authorNames(authors),
+    year,
+    venue,
+    doi: identifiers.doi ?? null,
+    mentions,
+    ...numbersOf(print),
+  };
+}
+
+function numbersOf({ volume, pages }: PrintDetails = {}): Pick<PreviewWork, 'volume' | 'pages'> {
+  return { volume: volume ?? null, pages: pages ?? null };
 }

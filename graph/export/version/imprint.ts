@@ -1,5 +1,7 @@
 /** Reads where a work appeared from the words that follow its title in a reference, or from a loosely written venue. */
+
 import type { PaperType } from '../../model/paper.ts';
+import { printedDates, printedRemark, readNumbers } from '../../names/printed-numbers.ts';
 import { typeOfPrintedVenue } from '../../names/printed-venue.ts';
 
 export interface Imprint {
@@ -15,22 +17,7 @@ export interface Imprint {
   readonly url?: string | undefined;
 }
 
-const month = String.raw`(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sept?(?:ember)?|Oct(?:ober)?|Nov(?:ember)?|Dec(?:ember)?)\b\.?`;
 const year = String.raw`(?:19|20)\d\d`;
-const days = String.raw`\d\d? ?[-–] ?\d\d?`;
-const dates = new RegExp(String.raw`\b(?:${days} (?=${month} ${year}))?${month}(?: ${days}\b| \d\d?\b)?`, 'gi');
-const rest =
-  /\b(?:https?\b|ftp:|www\.|doi\b|url\b|isbn|issn|also\b|reprinted|available\b|accessed|retrieved)|\[online/i;
-const page = String.raw`(?:\d{1,3}:|[A-Z])?\d{1,6}`;
-const labelledPages = new RegExp(String.raw`\b(?:pages?|pp?\.?) ?(${page}) ?[-–—−]+ ?(${page})\b`, 'i');
-const barePages =
-  /(?<![\w/(-]|\b(?:no|nos|issue)\.? |\d\.)((\d{1,3}):\d{1,3}(?= ?[-–] ?\2:)|\d{1,6}) ?[-–—−]{1,2} ?((?:\d{1,3}:)?\d{1,6})(?![\w/)-]| ?\(.*\d[-–]\d)/i;
-const volumes = [
-  /\bvol(?:ume|\.)? ?((?:[A-Z]+-)?\d{1,4})\b(?:,? ?(?:no|number|issue)\.? ?(\d{1,4}))?/i,
-  /\b((?:[A-Z]+-)?\d{1,4}) ?\((?!(?:19|20)\d\d)(\d{1,4}(?:[-–/]\d+)?)\)/,
-  /[\p{L}.,)] (\d{1,3}), (?:no\. ?)?(\d{1,3})(?= ?\(|, )/u,
-  /(?:[\p{L}.,)] |;)(\d{1,3})(?= ?[:(,]|\.?$)/u,
-];
 const venueEnd =
   /[()[;]| (?:[Vv]ol|[Vv]olume|pages?|pp?|[Nn]o|ser)\b| (?:[A-Z]+-)?\d+(?!\w)|\. (?=\D)(?<!\. \p{L}+..)(?<=(?:\p{L}{9}|\p{Lu}{3}|\p{Ll}{4}s)..)| ,/u;
 const ordinals =
@@ -48,8 +35,8 @@ const reportNumber = /(?:\bno\.? ?)?\b((?:TR |[A-Z][\w/]*[-/])*[A-Z]*\d[\w./-]*\
 export function readImprint(printed: string): Imprint {
   const text = printed
     .slice(0, 400)
-    .split(rest, 1)[0]!
-    .replace(dates, '')
+    .split(printedRemark, 1)[0]!
+    .replace(printedDates, '')
     .replace(/^[^\p{L}\d]*(?:in:? )?(?:.{5,90}?[, (](?:editors?|eds?\.)\)?[,:]? (?=\p{L}{3}.{15}))?/iu, withoutEditors);
   const url = /\bhttps?:\/\/(?!(?:dx\.)?doi\.)[\w.-]+\.[a-z]{2,}(?:\/[^\s,]*?)?(?=[.,]? ?$|, |\.? [A-Z([])/.exec(
     printed,
@@ -62,13 +49,13 @@ export function readImprint(printed: string): Imprint {
   const told = typeOfPrintedVenue(venue);
   if (told === 'report' || (told === 'document' && report.test(text)))
     return { ...readInstitution(text, 'report'), url };
-  const [, volume, issue] = volumes.find((pattern) => pattern.test(text))?.exec(text) ?? [];
+  const { volume, issue, pages } = readNumbers(printed);
   const isMeeting = /\b(?:conf|symp|workshop|meeting)/i.test(venue);
   const isJournal = !isMeeting && volume !== undefined && (issue !== undefined || told === 'document') && venue !== '';
   const isIn = told === 'document' && /^\W*[Ii]n:? [^a-z,.][^,.]{2}/.test(printed) && venue !== '';
   const type = isJournal ? 'article-journal' : isIn ? 'paper-conference' : told;
   const ordinal = /\b\d\d?(?:st|nd|rd|th)\b/.exec(venue)?.[0];
-  return { type, venue, volume, issue, pages: readPages(text), ordinal, url };
+  return { type, venue, volume, issue, pages: fullRange(pages), ordinal, url };
 }
 
 /** Editors stand before the title of a book, but behind that of proceedings. */
@@ -82,7 +69,7 @@ export function readInstitution(printed: string, type: 'thesis' | 'report'): Imp
   const text = withoutYear(
     printed
       .replace(kind?.[0] ?? /$/, ',')
-      .replace(dates, '')
+      .replace(printedDates, '')
       .replace(/\([^)]*\)?/g, ''),
   );
   const number = type === 'report' ? reportNumber.exec(text) : null;
@@ -114,10 +101,10 @@ function trimmed(text: string): string {
     : bare;
 }
 
-function readPages(text: string): string | undefined {
-  const found = labelledPages.exec(text) ?? barePages.exec(text);
-  if (found === null) return undefined;
-  const [first, end] = [found[1]!, found.at(-1)!];
+/** A single page is often the first of several, so only a plausible range is exported. */
+function fullRange(pages = ''): string | undefined {
+  const [first = '', end] = pages.split('-');
+  if (end === undefined) return undefined;
   // "816-21" is 816 to 821.
   const last = first.slice(0, Math.max(0, first.length - end.length)) + end;
   const length = Number(last.replace(/^.*\D/, '')) - Number(first.replace(/^.*\D/, ''));

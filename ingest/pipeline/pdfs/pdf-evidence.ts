@@ -20,7 +20,7 @@ export function evidenceOfPdfs(pdfs: readonly ReadPdf[], known: readonly SourceR
   return {
     records: pdfs.map((pdf) => toRecord({ ...pdf, paper: corrected(pdf.paper, byDoi, byTitle) })),
     references: pdfs.flatMap(({ key, paper }) =>
-      paper.references.map(({ page: _, authors, ...reference }, at) => ({
+      paper.references.map(({ page: _, volume: _volume, pages: _pages, authors, ...reference }, at) => ({
         ...reference,
         record: key,
         order: at + 1,

@@ -28,6 +28,8 @@ export async function* previewPdfs(files: readonly PdfFile[]): AsyncGenerator<Pd
 function toEntry({ title, authors, year, identifiers, isThesis, abstract, pages, words, references }: PdfPaper) {
   const { doi = null, arxiv = null } = identifiers;
   const cited = references.map(({ identifiers, influence = {}, ...printed }) => ({
+    volume: null,
+    pages: null,
     ...printed,
     doi: identifiers.doi ?? null,
     mentions: null,
@@ -44,6 +46,7 @@ function toEntry({ title, authors, year, identifiers, isThesis, abstract, pages,
     doi,
     arxiv,
     pmid: null,
+    volume: null,
     abstract,
     pages,
     words,

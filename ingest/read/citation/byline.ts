@@ -6,16 +6,16 @@ import { isGiven, isSurname, isWord, personName } from './name-forms.ts';
 import type { NameList } from './names.ts';
 import { isVenue, yearPattern } from './publication.ts';
 
-const role = String.raw`,? ?[([](?:(?:[Ee]ds?|[Ee]ditors?|Hr?sg|Hgg?|[Oo]rgs?|dir|coords?)\.?|(?:with|in co-?op)[^()]*)[)\]]|,? eds?\.`;
+const role = String.raw`,? ?[([](?:(?:[Ee]ds?|[Ee]ditors?|Hr?sg|Hgg?|[Oo]rgs?|dir|coords?)\.?|(?:with|in co-?op)[^()]*)[)\]]|,? (?:eds?\.|editors?\b)`;
 const beforeYear = new RegExp(
   String.raw`^([^\d“"„«»:()[\]]{4,400}?)(,? et al\.?| u\. ?a\.)?(?:${role})?(?=[.,]? ?\(${yearPattern}[^()]{0,12}\)|[.,]? ${yearPattern}[a-z]?(?:[.:,] | .*\d \d+(?:[-–]\d+)?$))`,
   'u',
 );
 const beforeTitle = new RegExp(
-  String.raw`^([^\d“"„«»:()[\],]{2,40},[^\d“"„«»:()[\]]{2,300}?)(,? et al\.?| u\. ?a\.)?(?:${role})?(?=(?::|(?<=\p{Ll}{2})\.) .{10,}\b${yearPattern}\b)`,
+  String.raw`^([^\d“"„«»:()[\],]{2,40},[^\d“"„«»:()[\]]{2,300}?)(,? et al\.?| u\. ?a\.)?(?:${role})?(?=(?::|(?<=\p{Ll}{2})\.) .{10,}\b(?:${yearPattern}\b|n\.d\.))`,
   'u',
 );
-const separator = /,? ?[;/&] ?|,? (?:and|und|et|y|e) /;
+const separator = /,? (?:and|und|et|y|e|with|w\/) |,? ?[;/&] ?/;
 const initials = /^(?:(?:\p{Lu}|Chr|[CKPSTZ]h|Yu)\.[ -]{0,2}|\p{Lu}(?:[ -]|$)){1,4}$|^\p{Lu}{2,3}$/u;
 const initialsLast = /^(.*\p{Ll}) ((?:\p{Lu}\.?[ -]{0,2}){1,4})$/u;
 const nameWords =
@@ -73,5 +73,5 @@ function isPerson(given: string, family: string): boolean {
   if (initials.test(given)) return !family.includes(' ') || !family.split(' ').every(isWord);
   const words = `${given} ${family}`.split(' ');
   if (isGiven(given) || /^\p{Lu}\. /u.test(given)) return words.filter(isWord).length < 2;
-  return !words.some(isWord) && !isVenue(`${given} ${family}`);
+  return !words.some(isWord) && !isVenue(`${given} ${family.replace(/^(?:Ma?c|De|Di|L[ae]|Van)(?=\p{Lu})/u, '')}`);
 }

@@ -1,4 +1,5 @@
 /** A citation's text made ready for reading: words put together again, identifiers and addresses taken out. */
+
 import {
   findLabelledNumbers,
   type Identifiers,
@@ -6,6 +7,7 @@ import {
   parseDoi,
   withoutLabelledNumbers,
 } from '../../../graph/model/identifiers.ts';
+import { withoutInvisible } from '../entry/invisible.ts';
 
 export interface CleanText {
   readonly text: string;
@@ -28,7 +30,7 @@ const writtenArxiv = /\b(?:arxiv\s*(?:preprint)?\s*:?\s*)?arxiv\s*:\s*([\w.-]+(?
 const oldArxivId = /(?<=[ [])(?<!arXiv: ?)((?:[a-z]{2,5}-[a-z]{2,3}|physics|math|nlin|cs)\/\d{7})\b/gi;
 /** Named beside its people: "ATLAS Collaboration, G. Aad et al.", "G. Aad et al. [ATLAS Collaboration]". */
 const collaboration =
-  /^(?:\S+ ){1,3}[Cc]ollaborations?, (?=\p{Lu}\.|\p{Lu}[\p{L}-]+, \p{Lu}\.)|(?<=et al\.?) [([][^()[\]]{0,60}Collaborations?[)\]]/u;
+  /^(?:\S+ ){1,3}[Cc]ollaborations?, (?=\p{Lu}\.|\p{Lu}[\p{L}-]+, \p{Lu}\.)|(?<=et al\.?) [([][^()[\]]{0,60}Collaborations?[)\]]|(?<=et al\.?) \[[^[\]]{2,60}\](?=,)/u;
 
 /** Whether the text is an arXiv number, a DOI or a PMID and nothing else. */
 export function isIdentifier(text: string): boolean {
@@ -45,7 +47,7 @@ export function cleanCitation(raw: string): CleanText {
 
 /** Without its number in the list, with words that a line end has broken put together. */
 function tidy(raw: string): string {
-  return withWholeNames(
+  const text = withWholeNames(
     raw
       .slice(0, longestCitation)
       .normalize('NFC')
@@ -55,11 +57,12 @@ function tidy(raw: string): string {
       .replace(/\s+/g, ' '),
   )
     .trim()
-    .replace(/^(?:\[[^\]]{1,12}\]|\(\d{1,3}\)|\d{1,3}[.)]|[\w-]{1,4}\]|(?:19|20)\d\d\.|\[n\.\s?d\.\]\.?)\s+/, '')
-    .replace(/(\p{Ll})[-\u00ad] (?!(?:and|or|to|und|oder)\b)(?=\p{Ll}{2})/gu, '$1')
-    .replace(/\u00ad/g, '')
-    .replace(collaboration, '')
-    .replace(oldArxivId, 'arXiv:$1');
+    .replace(
+      /^(?:\[[^\]]{1,12}\]|\(\d{1,3}\)|\d{1,3}[.)]|[\w-]{1,4}\]|(?:19|20)\d\d\.|\[n\.\s?d\.\]\.?)\s+|^(?:\[\d{1,4}\]|\d{1,3}\.(?=\p{Lu}\p{Ll}|\p{Lo}))/u,
+      '',
+    )
+    .replace(/(\p{Ll})[-\u00ad] (?!(?:and|or|to|und|oder)\b)(?=\p{Ll}{2})/gu, '$1');
+  return withoutInvisible(text).replace(collaboration, '').replace(oldArxivId, 'arXiv:$1');
 }
 
 /** Small capitals come off a page in pieces: "A NDERSEN , D. G." and "M C S HERRY, F." are names, and so is "TANG , C.". */

@@ -73,14 +73,7 @@ export function readMarkedTitle(written: string): CitationReading {
 
 /** "Title (pdf)" without its label. */
 function unlabeled(text: string): string {
-  return (
-    text
-      .trim()
-      // Links and tags of notes: "[[Paxos Made Simple]] #to-read".
-      .replace(/\[\[([^[\]]+)\]\]/g, '$1')
-      .replace(/(?:\s#[\p{L}\d/_-]+)+$/u, '')
-      .replace(/\s*[[(（]\s*(?:paper|pdf|html|free)\s*[)）\]]\s*$/i, '')
-  );
+  return text.trim().replace(/\s*[[(（]\s*(?:paper|pdf|html|free)\s*[)）\]]\s*$/i, '');
 }
 
 /** Without quotes, brackets of book titles, and punctuation that closes a sentence. */

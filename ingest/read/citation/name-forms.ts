@@ -14,7 +14,8 @@ export interface Name {
 
 export type NameReader = (text: string, at: number) => Name | null;
 
-const particles = 'van von der den de del della di da dos du la le el al bin ibn ben ter ten zu zur af ul'.split(' ');
+const particles =
+  'van vander vanden von der den de del della di da dos du la le el al bin ibn ben ter ten zu zur af ul'.split(' ');
 const spellings = particles.flatMap((word) => [word, word[0]!.toUpperCase() + word.slice(1), word.toUpperCase()]);
 const particle = `(?:(?:${spellings.join('|')})\\s+|d['’]\\s?|u\\.\\s)`;
 const capital = "(?:[dlLDO]['’]|Mc|Mac|Van|De|Le|Di|La|O|d[aei]|[ae]l-?|van)?\\p{Lu}[\\p{L}\\p{M}'’‘`~´¨]*";

@@ -1,23 +1,13 @@
 /** Where and when something was published, as it stands behind a title: venue, year, volume, issue, pages. */
+
 import type { PrintDetails } from '../../../graph/model/paper.ts';
+import { readNumbers } from '../../../graph/names/printed-numbers.ts';
 import { titleWords, wordEnding } from './known-words.ts';
 
 export const yearPattern = '(?:1[6-9]\\d\\d|20[0-4]\\d)';
 
 const anyYear = new RegExp(`(?<![\\d/.:–-])${yearPattern}(?![\\d/]|[-–]\\d)`, 'g');
 const bracketedYear = new RegExp(`\\(([^()]{0,60}[\\s,])?(${yearPattern})[a-z]?\\)`, 'g');
-const pageRange = '[A-Za-z]?\\d+(?:\\s?[-–—]{1,2}\\s?[A-Za-z]?\\d+)?';
-const compact = new RegExp(
-  `(?<![\\d(–-])(?!${yearPattern})(\\d{1,4}|[IVXLC]{1,7})(?!\\s\\(${yearPattern}\\))\\s?\\((\\d{1,4}(?:[-–/]\\d{1,4})?)\\)(?:\\s?(?:[:,]|\\(${yearPattern}\\))\\s?(?:pp?\\.\\s?|pages\\s)?(${pageRange}))?`,
-);
-const volumeAndPages = new RegExp(
-  `(?<![\\d(])(\\d{1,4})(?:,\\s?no\\.\\s?\\d+)?\\s?(?:\\(${yearPattern}\\)\\s?[:,]?|[:,])\\s?(?:pp?\\.\\s?|pages\\s)?(${pageRange})(?![\\d(])`,
-);
-/** "Phys. Rev. 108 1175" */
-const volumeThenPages = new RegExp(`[A-Za-z.] (?!${yearPattern})(\\d{1,4}) (?!${yearPattern}\\.?$)(${pageRange})\\.?$`);
-const volume = /\b(?:vol(?:ume|\.)?|Bd\.)\s?(\d{1,4}[A-Z]?)\b/i;
-const issue = /\b(?:no|nos|number|issue|iss)\b\.?\s?(\d{1,4}(?:[-–/]\d{1,4})?)\b/i;
-const pages = new RegExp(`\\b(?:pp?|pages?|S)\\b\\.?\\s?(${pageRange})`, 'i');
 
 /** The year in brackets, else the last one behind the title, else the last in the whole text. */
 export function yearIn(rest: string, whole = ''): number | null {
@@ -26,27 +16,10 @@ export function yearIn(rest: string, whole = ''): number | null {
   return last === undefined ? null : Number(last);
 }
 
-/** "…, 2009, 379." and "…, 770 (2016)": a number alone. */
-const loneNumber = new RegExp(`(?:,|\\b${yearPattern}[,;:])\\s(${pageRange})\\s?(?:\\(${yearPattern}\\))?[.\\s]*$`);
-
 /** Volume, issue and pages of what stands behind a title; undefined when none is printed. */
 export function printIn(rest: string): PrintDetails | undefined {
-  const short = compact.exec(rest);
-  // "2009, 131, 5678": the year is no volume.
-  const pair = volumeAndPages.exec(rest.replace(new RegExp(`(?<=[\\s(])${yearPattern}(?=[,;])[,;]?\\s?`), ''));
-  const spaced = pair ?? volumeThenPages.exec(rest);
-  const found = {
-    volume: volume.exec(rest)?.[1] ?? short?.[1] ?? spaced?.[1],
-    issue: issue.exec(rest)?.[1] ?? short?.[2],
-    pages: (pages.exec(rest)?.[1] ?? short?.[3] ?? spaced?.[2] ?? pageAlone(rest))?.replace(/\s?[-–—]+\s?/, '-'),
-  };
-  const known = Object.entries(found).filter(([, value]) => value !== undefined);
-  return known.length === 0 ? undefined : Object.fromEntries(known);
-}
-
-function pageAlone(rest: string): string | undefined {
-  const found = loneNumber.exec(rest)?.[1];
-  return found === undefined || new RegExp(`^${yearPattern}$`).test(found) ? undefined : found;
+  const numbers = readNumbers(rest);
+  return Object.keys(numbers).length === 0 ? undefined : numbers;
 }
 
 const venueWords =

@@ -2,13 +2,16 @@
  * The one grammar for a citation, wherever it stands: a line of a list, a printed reference, a note. People stand before or
  * behind the title, or there is no title at all; each form that fits gives a reading, the likeliest first.
  */
+
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { CitationReading } from '../entry/read-item.ts';
 import { withByline } from './byline.ts';
+import { chineseStandard } from './chinese-standard.ts';
 import { cleanCitation } from './clean-text.ts';
 import { groupBeforeTitle, isOrganization, withGroup } from './group-author.ts';
+import { isOnePiece, surelyVenue } from './journal-name.ts';
 import { type NameList, readNames } from './names.ts';
-import { isAbbreviation, isVenue, printIn, yearIn, yearPattern } from './publication.ts';
+import { isVenue, printIn, yearIn, yearPattern } from './publication.ts';
 import { readTail, type Tail } from './tail.ts';
 import { bareTitle, titleAndVenue, venueIn } from './title-end.ts';
 
@@ -26,9 +29,8 @@ const yearBehindNames = new RegExp(
   'u',
 );
 const quoted =
-  /[“"„«]\s*([^“”"„«»]{4,400}?)\s*[”"»]|„([^“„]{4,400})“|(?<=[\s,])[»”]\s*([^“”«»]{4,400})[«”]|[「『]([^」』]{2,300})[」』]|``\s*(.{4,400}?)\s*''|(?<=\d[).,:]{1,2} )['―](.{8,400}?)['‖](?=[,.])|(?<=^|[\s,.:])[‘](.{8,400}?)[,.]?[’](?=[\s,.]|$)/u;
+  /“([^“”]{0,300}“[^“”]{2,100}”[^“”]{0,300})”|[“"„«]\s*([^“”"„«»]{4,400}?)\s*[”"»]|„([^“„]{4,400})“|(?<=[\s,])[»”]\s*([^“”«»]{4,400})[«”]|[「『]([^」』]{2,300})[」』]|``\s*(.{4,400}?)\s*''|(?<=\d[).,:]{1,2} )['―](.{8,400}?)['‖](?=[,.])|(?<=^|[\s,.:])[‘](.{8,400}?)[,.]?[’](?=[\s,.]|$)/u;
 const bookTitle = /《([^》]{2,300})》/u;
-const surelyVenue = /^(?:Proc\b|Proceedings\b|J\.|Journal of|Trans\.|(?:ACM|IEEE) Trans|Phys\.|Appl\.|Nat\.|Chem\.)/;
 /** Places behind which authors, venue or year may follow a title. */
 const titleEnds = /[,.?!;]\s+|\s[-–—]\s|\s(?=[(（])|\s(?=by\s\p{Lu})/gu;
 const trailingPreprint = /[ ,]{0,2}\[?arXiv:\S+(?: \[[\w.-]+\]+)?\.?$/;
@@ -48,6 +50,8 @@ export function readCitation(raw: string, { firstOnly = false } = {}): ReadCitat
 const nothing: CitationReading = { title: '', authors: [], year: null, venue: null, certainty: 'guess' };
 
 function readingsOf(text: string, firstOnly: boolean): CitationReading[] {
+  const standard = chineseStandard(text);
+  if (standard !== null) return [standard];
   const names = withByline(text, readNames(text));
   const marked = markedTitle(text, names);
   if (marked !== null) return [marked];
@@ -99,7 +103,7 @@ function markedTitle(text: string, names: NameList | null): CitationReading | nu
     return null;
   if (!isClosed && /^\s\p{Ll}/u.test(rest) && !/^\s(?:in|by)\s/i.test(rest)) return null;
   const tail = people === null ? readTail(rest) : null;
-  const dated = new RegExp(`\\b${yearPattern}\\b`).exec(between);
+  const dated = new RegExp(`\\b${yearPattern}(?=[a-z]?\\b)`).exec(between);
   return {
     title: bareTitle(found.slice(1).find((each) => each !== undefined)!),
     ...authorsOf(people ?? tail),
@@ -142,8 +146,8 @@ function publishedTitle(text: string, start: number, year: number | null): Citat
 function withoutTitle(text: string, people: NameList): CitationReading | null {
   const { start, year } = afterNames(text, people);
   const rest = text.slice(start).replace(trailingPreprint, '');
-  if (rest === '' && start < text.length)
-    return { title: '', ...authorsOf(people), year, venue: null, certainty: 'likely' };
+  if (!/\p{L}/u.test(rest) && start < text.length && (rest === '' || year !== null))
+    return { title: '', ...authorsOf(people), year, venue: null, ...printOf(rest), certainty: 'likely' };
   // Each character fits one alternative only: otherwise a line of "vol. 1(vol. 1(" would take for ever.
   const numbers = /(?:[\s,;:.()–—-]|\b(?:vol|no|pp?|pages?|art)\b|\b[A-Z]?\d+[A-Za-z]?\b)+$/i.exec(rest);
   const print = numbers === null ? undefined : printIn(rest);
@@ -158,34 +162,6 @@ function withoutTitle(text: string, people: NameList): CitationReading | null {
   if (!isOnePiece(venue) || !(isPlaced || isNamed)) return null;
   const found = { venue, ...(print === undefined ? {} : { print }), certainty: 'likely' } as const;
   return { title: '', ...authorsOf(people), year: year ?? yearIn(rest, text), ...found };
-}
-
-/** Whether its full stops end abbreviations only: "Phys. Rev. Lett.", and no title before a venue. */
-function isOnePiece(text: string): boolean {
-  if (/[?!]|[.,]\s+in\b/i.test(text) || text === '') return false;
-  const parts = text.split(/[,:]\s+/);
-  if (parts.length > 1 && isVenue(parts.at(-1)!) && !isVenue(parts[0]!)) return false;
-  // Names of journals are short, and capitalize their words.
-  if (
-    !surelyVenue.test(text) &&
-    (isTitleLike(text) || (parts.length > 1 && parts[0]!.split(' ').length > 2 && !isVenue(parts[0]!)))
-  )
-    return false;
-  const pieces = text.split(/\.\s+(?=\S)/);
-  if (pieces.length > 1 && pieces[0]!.split(' ').length > 3) return false;
-  // "Proc. EuroSys'06, …", "J. Light. Technol.": behind such a beginning words of titles are cut short as well.
-  const isShort = surelyVenue.test(text) ? (word: string) => /^\p{Lu}\p{L}{0,8}[:,]?$/u.test(word) : isAbbreviation;
-  return pieces
-    .slice(0, -1)
-    .every((piece) => piece.split(/(?:\.,)? \(?/).every((word) => isShort(word) || /^\p{Ll}{1,3}$/u.test(word)));
-}
-
-function isTitleLike(text: string): boolean {
-  if (/\b(?:transactions|conference|symposium) on\b/i.test(text) && !text.includes('. ')) return false;
-  return (
-    (text.match(/\s\p{Ll}{4}/gu)?.length ?? 0) >= (isVenue(text) ? 5 : 3) ||
-    (text.split(' ').length > 9 && !isVenue(text))
-  );
 }
 
 /** "Title. Leslie Lamport. TOCS, 1998", "Title (2015), G. Hinton et al.", "Title by Jim Gray": all of the rest must fit. */
@@ -261,6 +237,8 @@ export function isFollowedByTitle(text: string, { end, evidence, hasMore, isSurn
   // Behind the full stop of an initial, a title may begin with anything: "1H NMR …", "‘Immunising’ physicians …".
   if (evidence >= 3 && text[end - 1] === '.' && /^\s+(?:[^\p{Ll}\s]|[α-ω]|\p{Ll}+[-:\d\p{Lu}]).*\p{L}{3}/u.test(rest))
     return true;
+  // Year, volume and page: the journal was a macro that is not known.
+  if (evidence >= 3 && /^[\s,]*\(?\d{4}\)?(?:[\s,]+\d+){2}\W*$/.test(rest)) return true;
   // A system's name may begin with a small letter: "bLSM: …", "f4: …".
   if (!/^\s*(?:[.,:;(–—-]|\d{4})|^\s+(?:\p{Lu}|\p{Ll}{1,3}[\p{Lu}\d][\p{L}\d]*[:\s])/u.test(rest)) return false;
   const words = rest.replace(/\b(?:19|20)\d\d\b/g, '').match(/\p{L}&?\p{L}+/gu) ?? [];

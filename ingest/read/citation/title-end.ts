@@ -50,7 +50,8 @@ const venueStart = new RegExp(
   ].join('|'),
   'gu',
 );
-const venueEnd = /\s*(?:[,;(]|\.\s|\bvol(?:ume)?\b\.?\s?\d|\bpages?\b|\bpp\.|\b(?:19|20)\d\d\b|\s\d+\s*[(,:]|$)/iu;
+const venueEnd =
+  /\s*(?:[,;(]|\.\s|\bvol(?:ume)?\b\.?\s?\d|\bpages?\b|\bpp\.|\b(?:19|20)\d\d\b|(?:^|\s)\d+\s*[(,:]|\s\d+$|$)/iu;
 const fewestLetters = 3;
 
 /** @param text what stands behind the authors */

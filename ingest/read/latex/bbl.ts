@@ -1,4 +1,7 @@
 /** Reads the bibliography of a LaTeX document: BibTeX's `\bibitem`s, in a `.bbl` or a `.tex` file, and biber's `\entry`s. */
+
+import { withJournalNames } from '../bibtex/journal-macros.ts';
+import { ReferenceReader } from '../citation/reference-reader.ts';
 import { verbatim } from '../csl/bibtex-latex.ts';
 import { citationJs } from '../csl/citation-js.ts';
 import { latexText } from '../csl/further-fields.ts';
@@ -15,14 +18,18 @@ export const bbl: TextFormat = {
   detect: (head) => /^[ \t]*(?:\\begin\{thebibliography\}|\\bibitem\b|% \$ biblatex)/m.test(head),
   load: citationJs,
   read(written, { name }) {
-    const text = checkBibliographyText(written, name).replace(/(?<=^|[\s}\]])%.*|(?<!\\)%$/gm, '');
+    const text = checkBibliographyText(written, name)
+      // INSPIRE puts the title into a comment.
+      .replace(/^%(``.*,'')[ \t]*$/gm, '$1')
+      .replace(/(?<=^|[\s}\]])%.*|(?<!\\)%$/gm, '');
     const starts = [...text.matchAll(/\\(bibitem|entry)(?=\s*[[{])/g)];
     const lineAt = lineCounter(text);
+    const reader = new ReferenceReader();
     const records = starts.map(({ 0: command, 1: kind, index }, at) => {
       const [body = ''] = text
         .slice(index + command.length, starts[at + 1]?.index)
         .split(/\\end\s*\{\w*bibliography\}/);
-      return { line: lineAt(index), fields: kind === 'entry' ? biberFields(body) : bibitemFields(body) };
+      return { line: lineAt(index), fields: kind === 'entry' ? biberFields(body) : bibitemFields(body, reader) };
     });
     return recordList(records, name);
   },
@@ -38,6 +45,10 @@ const fieldNames = {
   pages: 'pages',
   publisher: 'publisher',
 };
+
+/** How styles draw the rule that repeats the authors. */
+const sameAuthors =
+  /^\s*(?:\\(?:bysame|sameauthor|bibnamedash)\b(?:\{\})?|\\leavevmode\s*\\vrule[^,]*pt|\\rule(?:\[[^\]]*\])?\{[^{}]*\}\{[^{}]*\}|(?:---(?:\{\})?)+)/;
 
 function biberFields(body: string): Fields {
   const [, citationKey = '', type = ''] = /^\s*\{([^{}]*)\}\{(\w*)\}/.exec(body) ?? [];
@@ -62,14 +73,14 @@ function biberFields(body: string): Fields {
   };
 }
 
-function bibitemFields(item: string): Fields {
+function bibitemFields(item: string, reader: ReferenceReader): Fields {
   const [head = '', citationKey = ''] = /^\s*(?:\[.*?\]\s*)?\{([^{}]*)\}/s.exec(item) ?? [];
-  const body = item.slice(head.length);
+  const body = withJournalNames(item.slice(head.length)).replace(sameAuthors, '———');
   const marked = (name: string) => argumentsOf(body, String.raw`\\bibinfo\s*\{${name}\}`).map(plain);
   const links = verbatim(body.replace(/(?<=[}\w])\{(?=.{4})/g, ' {'));
   const blocks = body.split(/\\newblock\b/).map(plain);
   const citation = blocks.join(' ');
-  const read = readTextLine(0, citation);
+  const read = readTextLine(0, citation, reader);
   const found = {
     // Blocks are authors, title, and where it appeared.
     title:
@@ -111,7 +122,7 @@ function emphasizedTitle(body: string): string | undefined {
 function plain(latex = ''): string {
   const bare = latex
     .replace(/\\(?:bibinfo|bibfield|href(?:@noop)?|Eprint|BibitemShut|natexlab|BIBforeignlanguage)\s*\{[^{}]*\}/g, '')
-    .replace(/\\(?:url|doi|showDOI)\s*\{[^{}]*\}|\\penalty-?\d+ ?|\\(?:BIBentry|Bibitem|EndOf)\w+/g, '')
+    .replace(/\\(?:url|doi|dodoi|doarXiv|showDOI)\s*\{[^{}]*\}|\\penalty-?\d+ ?|\\(?:BIBentry|Bibitem|EndOf)\w+/g, '')
     .replace(/\\hskip[^\\]*\\relax|\\bibnamedelim\w|\\\s|\s+/g, ' ')
     .replace(/\\bibrangedash ?/g, '-');
   return latexText(bare);

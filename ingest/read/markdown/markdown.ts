@@ -2,9 +2,11 @@
  * Reads a reading list in Markdown through its syntax tree (remark with GitHub's extensions). The walk collects the blocks
  * that may name papers: list items, table rows, paragraphs and headings. `../pattern` finds the papers in them.
  */
+
 import type { Heading, List, ListItem, Nodes, Root, Table } from 'mdast';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { titleOfName } from '../entry/bibliographic-item.ts';
+import { withPlainMarkers } from '../entry/invisible.ts';
 import { checkListText, longestList } from '../entry/list-text.ts';
 import type { ReadListResult, SectionHeading, SkippedItem } from '../entry/read-item.ts';
 import { linksOf, textOf } from '../pattern/content.ts';
@@ -27,7 +29,7 @@ export function readMarkdownList(
   options: { readonly name: string; readonly limit?: number },
 ): ReadListResult {
   const { name, limit = longestList } = options;
-  const clean = checkListText(text, name, limit);
+  const clean = checkListText(text.length > limit ? text : withPlainMarkers(text), name, limit);
   return readMarkdownTree(() => readHtmlIn(markupParsers().markdown.parse(clean), clean), name, clean);
 }
 

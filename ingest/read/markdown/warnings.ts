@@ -1,7 +1,14 @@
 /** Says what the reader saw and did not turn into entries. */
+
+import { shorten } from '../../../graph/model/shorten.ts';
+import { hasDate, opensWithAuthors, withoutLabel } from '../citation/reference-reader.ts';
+import { shortened } from '../entry/bibliographic-item.ts';
 import type { ReadItem, SkippedItem } from '../entry/read-item.ts';
 import { lostIdentifiers } from '../entry/written-identifiers.ts';
 import { linkRole } from '../links/link-role.ts';
+import { looksLikeReference } from '../pattern/bibliography.ts';
+import { textOf } from '../pattern/content.ts';
+import { isSentence } from '../pattern/phrases.ts';
 import type { Block } from '../pattern/records.ts';
 
 const maxLines = 10;
@@ -17,6 +24,7 @@ export function readingWarnings(
     ...(items.length === 0 ? [noEntries(skipped.length)] : []),
     ...lostIdentifiers(text, items),
     ...unreadLinks(blocks, items),
+    ...shortened(unreadReferences(blocks, items)),
   ];
 }
 
@@ -24,6 +32,24 @@ function noEntries(skipped: number): string {
   if (skipped === 0)
     return 'No entries: the text has no list items, and no paragraph, heading or table row names a paper.';
   return 'No entries: no list item has text of its own (table of contents, images).';
+}
+
+/** Paragraphs that open with authors and have a date. Next to a reference that was read, one of the two is enough. */
+function unreadReferences(blocks: readonly Block[], items: readonly ReadItem[]): string[] {
+  const read = new Map(items.map((item) => [item.line, item]));
+  // The line below a title can hold its authors and year.
+  const details = new Set(blocks.flatMap(({ line }, at) => (read.has(blocks[at - 1]?.line ?? 0) ? line : [])));
+  const isReference = (block: Block | undefined) =>
+    block?.type === 'paragraph' && looksLikeReference(read.get(block.line)?.text ?? '');
+  return blocks.flatMap(({ type, line, content }, at) => {
+    if (type !== 'paragraph' || content.some((run) => read.has(run.line)) || read.has(line)) return [];
+    const text = textOf(content);
+    const isAmong = isReference(blocks[at - 1]) || isReference(blocks[at + 1]);
+    const isLike = isAmong
+      ? opensWithAuthors(withoutLabel(text)) || (hasDate(text) && !isSentence(text))
+      : looksLikeReference(text) && !details.has(line);
+    return isLike ? `Line ${line} looks like a reference but was not read as one: "${shorten(text, 80)}"` : [];
+  });
 }
 
 function unreadLinks(blocks: readonly Block[], items: readonly ReadItem[]): string[] {

@@ -34,6 +34,7 @@ export function detach(owner: ListRecord): void {
 
 /** Whether a record names a work of its own, rather than describing `above`. */
 function standsAlone(record: ListRecord, above: ListRecord, pattern: ListPattern): boolean {
+  if (record.isReference && record.isInBibliography && !lendsTitle(record, above)) return true;
   const { title, first } = record.reading;
   if (title === null) return first.print !== undefined && scoreOf(above) < 2.4;
   const { link, mark } = titleSlot(record)!;

@@ -1,4 +1,5 @@
 /** From the blocks of a document to entries: their papers, kinds, keys and parents. */
+
 import { type EntryLink, scholarlyKinds } from '../../../graph/model/reading-list.ts';
 import { unquoted } from '../citation/marked-title.ts';
 import { entryKind, type KindJudgement } from '../entry/entry-kind.ts';
@@ -7,6 +8,7 @@ import { type BareMention, toMention } from '../entry/mention-links.ts';
 import type { PaperMention, ReadItem } from '../entry/read-item.ts';
 import { withIdentifiers } from '../entry/written-identifiers.ts';
 import { linkLabel } from '../links/link-label.ts';
+import { readReferences, splitReferences } from './bibliography.ts';
 import { linksOf } from './content.ts';
 import { attachDetails } from './details.ts';
 import { noFields } from './fields.ts';
@@ -17,13 +19,15 @@ import { leadsToPaper } from './slots.ts';
 
 /** Entries in the order of the text. */
 export function readEntries(blocks: readonly Block[], listTitle: string): ReadItem[] {
-  const { records, pattern } = readRecords(blocks);
+  const { records, pattern } = readRecords(blocks.flatMap(splitReferences));
+  readReferences(records);
   attachDetails(records, pattern);
   const kept = judgeRecords(records, listTitle)
     .map((entry) => ({ record: entry.record, ...entryFields(entry) }))
     .filter(
       ({ record, kind, mentions }) =>
-        record.block.isListed || (record.text !== '' && mentions.length > 0 && scholarlyKinds.has(kind)),
+        record.block.isListed ||
+        (record.text !== '' && mentions.length > 0 && (scholarlyKinds.has(kind) || record.isReference)),
     );
   const keys = keysOf(kept.map(({ record }) => record));
   const headings = new Set(kept.flatMap(({ record }) => (record.block.type === 'heading' ? [record.text] : [])));

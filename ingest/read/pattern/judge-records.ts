@@ -65,6 +65,7 @@ function isScholarly(record: ListRecord): boolean {
 function hasTitle(record: ListRecord, isRegular: boolean, parents: ReadonlySet<Block | null>): boolean {
   const { title, first } = record.reading;
   if (title === null) return false;
+  if (record.isReference) return true;
   const { mark, link, column } = titleSlot(record)!;
   const { isListed, type } = record.block;
   const isCited = first.year !== null && (first.authors.length > 0 || first.venue !== null);

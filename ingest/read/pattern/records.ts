@@ -30,12 +30,16 @@ export interface ListRecord extends SlotRecord {
   readonly block: Block;
   readonly text: string;
   /** What its own text says. */
-  readonly own: RecordReading;
+  own: RecordReading;
   /** The same with what its details add. */
   reading: RecordReading;
   /** The record that this one describes. */
   owner: ListRecord | null;
   readonly details: ListRecord[];
+  /** Most records of its section are printed references. */
+  isInBibliography?: boolean;
+  /** It was read as a printed reference. */
+  isReference?: boolean;
 }
 
 /** Scores of titles; see `titleScore`. */

@@ -1,8 +1,10 @@
 /** Splits a block into slots: the pieces of text between changes of markup, line breaks, cells, bars and quotes. */
+
 import type { EntryLink } from '../../../graph/model/reading-list.ts';
 import { linkRole } from '../links/link-role.ts';
 import { isReadable } from '../links/link-url.ts';
 import { type Content, hasWords, type Style, type TextRun, textOf, tidy } from './content.ts';
+import { withoutNoteSyntax } from './note-syntax.ts';
 import { isOpenEnded, isPublication, peopleIn, wordsOf } from './phrases.ts';
 
 export interface Slot {
@@ -33,7 +35,8 @@ function byMarkup(content: Content): Slot[] {
     const mark = markOf(content, run);
     while (end < content.length && markOf(content, end) === mark && content[end]!.link === first.link) end++;
     const runs = content.slice(run, end);
-    const text = runs.map((each) => (each.gap === 'tag' ? '' : each.text)).join('');
+    const written = runs.map((each) => (each.gap === 'tag' ? '' : each.text)).join('');
+    const text = mark === 'link' ? written : withoutNoteSyntax(written);
     const link = mark === 'link' ? linkOf(runs, slots.at(-1)?.text ?? '') : null;
     if (text !== '' || link !== null || mark === 'gap') slots.push({ text, mark, link, column, run });
     column += runs.filter(({ gap }) => gap === 'cell').length;

@@ -8,6 +8,8 @@ export interface PdfReference {
   readonly authors: readonly string[];
   readonly year: number | null;
   readonly venue: string | null;
+  readonly volume?: string;
+  readonly pages?: string;
   readonly identifiers: Identifiers;
   /** The page on which the entry is printed, from 1. */
   readonly page: number;

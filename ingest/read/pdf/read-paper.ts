@@ -1,5 +1,7 @@
 /** Reads a paper from the text of its PDF. Pure: the same text always gives the same paper. */
+
 import { readCitation } from '../citation/read-citation.ts';
+import { repeatedAuthors } from '../citation/reference-reader.ts';
 import { bodyText } from './body-text.ts';
 import { ownLines, readAbstract, readAuthors, readIdentifiers, readYear } from './front-matter.ts';
 import { influenceOfEntries } from './influence.ts';
@@ -71,9 +73,11 @@ function readEntries(entries: readonly Entry[], joiner: LineJoiner): PdfReferenc
   let previous: readonly string[] = [];
   return entries.map(({ texts, lines }) => {
     // A rule in place of the authors repeats those of the entry before.
-    const raw = plain(joiner.join(texts)).replace(/^(?:[—–_-]{2,}|—|(?=, ))/, () => previous.join(' and '));
+    const raw = plain(joiner.join(texts))
+      .replace(/^(?:—(?!—)|(?=, ))/, '——')
+      .replace(repeatedAuthors, () => previous.join(' and '));
     const { readings, identifiers, urls } = readCitation(raw, { firstOnly: true });
-    const { title, authors, year, venue } = readings[0]!;
+    const { title, authors, year, venue, print } = readings[0]!;
     previous = authors;
     // A bare URL is the only name that its web page has.
     return {
@@ -82,6 +86,8 @@ function readEntries(entries: readonly Entry[], joiner: LineJoiner): PdfReferenc
       authors,
       year,
       venue,
+      ...(print?.volume && { volume: print.volume }),
+      ...(print?.pages && { pages: print.pages }),
       identifiers,
       page: lines[0]!.page,
     };

@@ -4,7 +4,7 @@
  */
 import { type Identifiers, parseArxivId, parsePaperIdentifier } from '../../../graph/model/identifiers.ts';
 import { isIdentifier } from '../citation/clean-text.ts';
-import { readCitation } from '../citation/read-citation.ts';
+import { ReferenceReader } from '../citation/reference-reader.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import { entryKind } from '../entry/entry-kind.ts';
@@ -12,6 +12,7 @@ import type { CitationReading, ReadItem, ReadListResult, SectionHeading } from '
 import { identifiersOfKey, lostIdentifiers } from '../entry/written-identifiers.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import { linkRole } from '../links/link-role.ts';
+import { withoutNoteSyntax } from '../pattern/note-syntax.ts';
 import { withAllIdentifiers, withListPattern } from './text-records.ts';
 
 interface TextLine {
@@ -42,6 +43,7 @@ export function readPlainTextList(text: string, options: { readonly name: string
   const sectionOf: (readonly string[])[] = [];
   const entries: BibliographicEntry[] = [];
   const warnings: string[] = [];
+  const reader = new ReferenceReader();
   let section: readonly string[] = [];
   lines.forEach(({ line, text: written }, index) => {
     const heading = headingIn(written, lines[index + 1]?.text ?? '');
@@ -50,7 +52,7 @@ export function readPlainTextList(text: string, options: { readonly name: string
       sections.push({ path: section, line });
     } else if (written.trim() !== '' && !underline.test(written)) {
       if (written.length > longestLine) warnings.push(`${options.name}, line ${line}: longer than a reference; cut.`);
-      entries.push(readTextLine(line, written));
+      entries.push(readTextLine(line, written, reader));
       sectionOf.push(section);
     }
   });
@@ -103,8 +105,11 @@ function joinWrapped(lines: readonly string[]): TextLine[] {
   return joined;
 }
 
-/** One line as an entry, without its bullet or number; what is longer than a reference is cut. */
-export function readTextLine(line: number, written: string): BibliographicEntry {
+/**
+ * One line as an entry, without its bullet or number; what is longer than a reference is cut.
+ * @param reader of the lines above, if they are one bibliography
+ */
+export function readTextLine(line: number, written: string, reader = new ReferenceReader()): BibliographicEntry {
   const text = written.slice(0, longestLine).replace(marker, '').trim();
   const url = address.exec(text)?.[1];
   const key =
@@ -117,7 +122,12 @@ export function readTextLine(line: number, written: string): BibliographicEntry 
     const urls = url === undefined ? [] : [url];
     return { ...nothing(line, text), kind, kindReason, identifiers: identified, urls };
   }
-  const { readings, identifiers, urls, text: citation } = readCitation(text);
+  const {
+    readings,
+    identifiers,
+    urls,
+    text: citation,
+  } = reader.read(withoutNoteSyntax(text).trim().replace(marker, ''));
   const [{ authors, title, year, venue, ...more }, ...alternatives] = readings as [
     CitationReading,
     ...CitationReading[],
