@@ -70,7 +70,7 @@ function addIngest(program: Command): void {
     .command('ingest')
     .argument(
       '[lists...]',
-      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed and EndNote: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title; or "topic: WORDS"',
+      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed, EndNote, Ovid, Cochrane, RefWorks and NoteExpress, MODS: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title; or "topic: WORDS"',
     )
     .description('read lists, find their papers, fetch their references and citing works')
     .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')

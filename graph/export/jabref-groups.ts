@@ -36,5 +36,5 @@ function linesOf({ inner }: Group, level: number): string[] {
 
 /** Nothing that would end the comment, the group or the name. */
 function plain(name: string): string {
-  return name.replace(/[{}@;\\\s]+/g, ' ').trim() || 'Group';
+  return name.replace(/[{}@;\\\s\p{Cc}]+/gu, ' ').trim() || 'Group';
 }

@@ -89,8 +89,19 @@ export function guessName(printed: string): CslName | null {
   const name = withoutOthers(printed.trim()).replace(/ 0\d{3}$/, '');
   if (!name.includes(',') && / (?:and|of|for) |\bcollaborat(?:ion|ors)\b/i.test(name)) return { literal: name };
   const [, family, initials] = initialsLast.exec(name) ?? [];
-  if (family === undefined || isBody(family) || noInitials.test(initials!)) return parseName(name);
+  if (family === undefined || isBody(family) || noInitials.test(initials!))
+    return withFamilyPrefix(parseName(name), name);
   return parseName(`${family}, ${initials!.replace(/(\p{Lu})\.? ?/gu, '$1. ').replaceAll(' -', '-')}`);
+}
+
+/** More words that begin a family name: "Gianni Dal Maso", "Ana Dos Santos". `parseName` must not learn them. */
+const prefixLast =
+  /^(.+?) ((?:(?:Van|De|Op) )?(?:[Dd]al(?:l[ae])?|[Dd]e(?:i|gli|ll[eo])|Dos|Ten|Ter|Lo|L[ao]s|[Vv]ande[nr]|Abu|Saint))$/;
+
+function withFamilyPrefix(parts: CslName | null, name: string): CslName | null {
+  const [, given, prefix] = (name.includes(',') ? null : prefixLast.exec(parts?.given ?? '')) ?? [];
+  if (given === undefined || parts?.['non-dropping-particle'] !== undefined) return parts;
+  return { ...parts, given, family: `${prefix} ${parts!.family}` };
 }
 
 /**

@@ -2,12 +2,16 @@
  * Which entries of a list its decisions are about. A decision is filed under the entry's key, which lives through moved
  * lines; when the text or the link was edited, it follows its entry as long as only one entry can be meant.
  */
+import { fold } from '../../graph/model/folding.ts';
 import type { ListItem } from '../../graph/model/reading-list.ts';
 import { shorten } from '../../graph/model/shorten.ts';
 import { editRatio } from '../works/title-similarity.ts';
 import type { EntryDecision, FiledDecision, ListDecisions } from './decisions.ts';
 
-type Item = Pick<ListItem, 'key' | 'text' | 'line'>;
+type Item = Pick<ListItem, 'key' | 'text' | 'line'> & {
+  /** `raw`: the record of a bibliography as written. */
+  readonly mentions?: readonly { readonly raw?: string }[];
+};
 
 export interface PlacedDecisions {
   /** By the key that the entry has now. */
@@ -56,7 +60,7 @@ export function placeDecisions(decisions: ListDecisions | undefined, items: read
 function matchEdited(lost: readonly (readonly [string, FiledDecision])[], free: readonly Item[]): Map<string, Item> {
   const found = new Map<string, Item>();
   const taken = new Set<Item>();
-  for (const isMeant of [hasSameLink, hasSameText, isAlike]) {
+  for (const isMeant of [hasSameLink, hasSameText, isAlike, isSameRecord]) {
     const open = lost.filter(([key]) => !found.has(key));
     const wanted = open.map(([key]) => ({
       key,
@@ -86,6 +90,15 @@ function isAlike(key: string, item: Item): boolean {
   const [before, now] = [partsOf(key).text, partsOf(item.key).text];
   const isLonger = before.split(' ').length >= 4 && (now.startsWith(`${before} `) || before.startsWith(`${now} `));
   return before !== '' && now !== '' && (isLonger || editRatio(before, now) >= editedAtMost);
+}
+
+/** The key of a record is made of its fields as they were read, so it changes when the reader improves. */
+function isSameRecord(key: string, item: Item): boolean {
+  const raw = item.mentions?.[0]?.raw;
+  if (raw === undefined) return false;
+  const words = new Set(fold(`${item.text} ${raw}`).split(' '));
+  const before = partsOf(key).text.split(' ');
+  return before.length >= 4 && before.every((word) => words.has(word));
 }
 
 function partsOf(key: string): { text: string; link: string } {

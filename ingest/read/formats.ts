@@ -1,4 +1,5 @@
 /** The formats of reading lists, each with its detector and its reader. A new format is one entry here. */
+
 import { StemmaError } from '../../graph/model/errors.ts';
 import { readBibtexList } from './bibtex/bibtex.ts';
 import { citationJs } from './csl/citation-js.ts';
@@ -11,7 +12,11 @@ import { readMarkdownList } from './markdown/markdown.ts';
 import { markupParsers } from './markdown/markup-parsers.ts';
 import { org } from './org/org.ts';
 import { readPdfList } from './pdf/pdf-list.ts';
+import { cochrane, noteExpress, ovid, refworks, scopusText } from './records/database-text.ts';
+import { pubmedText } from './records/pubmed-text.ts';
 import { endnoteTagged, medline, webOfScience } from './records/tagged-text.ts';
+import { refuseUnknownExport } from './records/unknown-export.ts';
+import { mods, wordSources } from './records/xml-catalogs.ts';
 import { endnoteXml, pubmedXml } from './records/xml-exports.ts';
 import { readRisList } from './ris/ris.ts';
 import { table } from './table/table.ts';
@@ -31,6 +36,14 @@ const registered = {
   wos: webOfScience,
   medline,
   endnote: endnoteTagged,
+  refworks,
+  noteexpress: noteExpress,
+  cochrane,
+  ovid,
+  'scopus-text': scopusText,
+  'pubmed-text': pubmedText,
+  mods,
+  'word-sources': wordSources,
   'endnote-xml': endnoteXml,
   'pubmed-xml': pubmedXml,
   'zotero-rdf': {
@@ -44,7 +57,7 @@ const registered = {
   html: {
     endings: ['html', 'htm', 'xhtml'],
     mediaTypes: ['text/html', 'application/xhtml+xml'],
-    detect: (head) => /^\s*(?:<!--[^>]*-->\s*)?<(?:!doctype html|html\b)/i.test(head),
+    detect: (head) => /^\s*(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*-->\s*)?<(?:!doctype html|html\b)/i.test(head),
     load: markupParsers,
     read: readHtmlList,
   },
@@ -118,17 +131,29 @@ export function formatOfMediaType(type: string): ListFormat | undefined {
 
 /** The format in which a list of the library was read. The oldest libraries did not store it. */
 export function storedFormat(list: { text: string; origin: string; format?: string }): ListFormat {
-  return listFormats.find((each) => each === list.format) ?? detectFormat(list.text, list.origin);
+  return listFormats.find((each) => each === list.format) ?? formatOf(headOf(list.text), list.origin);
 }
 
 /**
  * @param name a file's name or path, or a URL; its ending counts where the content does not tell
+ * @throws StemmaError `not-supported` for an export in a format that is not read
  */
 export function detectFormat(text: string, name: string): ListFormat {
-  const head = text
+  const head = headOf(text);
+  const format = formatOf(head, name);
+  if (format === 'text') refuseUnknownExport(head, name);
+  return format;
+}
+
+function headOf(text: string): string {
+  return text
     .slice(0, headLength)
     .replace(/^\uFEFF/, '')
-    .replace(/\r\n?/g, '\n');
+    .replace(/\r\n?/g, '\n')
+    .replaceAll('\u00a0', ' ');
+}
+
+function formatOf(head: string, name: string): ListFormat {
   const path = /^https?:/i.test(name) ? name.replace(/[?#].*$/, '') : name;
   const ending = /\.([a-z]+)$/i.exec(path)?.[1]?.toLowerCase() ?? '';
   const named = findFormat(({ endings }) => endings.includes(ending));

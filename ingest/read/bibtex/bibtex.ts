@@ -17,8 +17,9 @@ import { withoutCapitals } from '../entry/people.ts';
 import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
 import { type BibtexEntry, splitBibtex } from './bibtex-entries.ts';
 import { BibtexKeys, inheritFields } from './bibtex-inheritance.ts';
-import { bracedNames, unstatedNames } from './bibtex-names.ts';
+import { bracedNames, tidyNames, unstatedNames } from './bibtex-names.ts';
 import { type JabrefGroups, jabrefGroups } from './jabref-groups.ts';
+import { withJournalNames } from './journal-macros.ts';
 
 // What a record keeps; all else (files, private notes) is not even parsed.
 const latexFields = `author editor title subtitle booktitle booksubtitle journal journaltitle journalsubtitle
@@ -41,7 +42,6 @@ const genres: Readonly<Record<string, string | undefined>> = {
   bathesis: "Bachelor's thesis",
   techreport: 'Technical report',
 };
-const namesFields: ReadonlySet<string> = new Set(['author', 'editor']);
 /** citation-js keeps the first of several; "and" mostly stands within a name. */
 const bodyFields: ReadonlySet<string> = new Set(['publisher', 'institution', 'school', 'address', 'location']);
 
@@ -108,7 +108,8 @@ function readEntry(
   keys: BibtexKeys,
   groups: JabrefGroups,
 ): { readonly entry: BibliographicEntry; readonly problems: readonly string[] } {
-  const { fields, missing } = inheritFields(entry, keys);
+  const { fields: inherited, missing } = inheritFields(entry, keys);
+  const fields = new Map([...inherited].map(([name, value]) => [name, tidyField(name, value)]));
   const problems = [...entry.problems, ...missing.map((key) => `refers to "${key}", which is not in the file`)];
   const where = venueField(entry.type, fields);
   const parsed = toCsl(entry, fields, where, problems);
@@ -140,6 +141,11 @@ function readEntry(
   });
   if (read.title === '') problems.push('has no title; its text is kept as written');
   return { entry: read, problems };
+}
+
+function tidyField(name: string, value: string): string {
+  if (name === 'author' || name === 'editor') return tidyNames(value);
+  return name === 'journal' || name === 'journaltitle' ? withJournalNames(value) : value;
 }
 
 /** Fields that are kept and not compared; plain enough to do without citation-js. */
@@ -178,7 +184,7 @@ function toCsl(
   for (const name of latexFields) {
     const value = fields.get(name);
     if (value !== undefined && value.trim() !== '') {
-      const tidy = namesFields.has(name) ? tidyNames(value) : value.trim();
+      const tidy = value.trim();
       properties[name] = prepareLatex(bodyFields.has(name) ? tidy.replace(/(?<=\s)and(?=\s)/g, '{and}') : tidy);
     }
   }
@@ -234,16 +240,6 @@ function withoutCitationJs(fields: Readonly<Record<string, string>>, problems: s
     issued: { literal: fields.date ?? fields.year ?? '' },
     ...(venue === undefined ? {} : { 'container-title': strippedLatex(venue) }),
   };
-}
-
-/** Names as citation-js takes them: no comma or "and" without a name, `;` and line ends as people write them. */
-function tidyNames(value: string): string {
-  return value
-    .replace(/\s+/g, ' ')
-    .replace(/(?:^|\s)and(?=\s+and\s)/gi, '')
-    .replace(/^\s*(?:and\s+)+|(?:\s+and)+\s*$/gi, '')
-    .replace(/,\s*(?=\band\s|$)/gi, ' ')
-    .trim();
 }
 
 function identifiersOf(fields: ReadonlyMap<string, string>): Identifiers {

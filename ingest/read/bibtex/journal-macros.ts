@@ -64,12 +64,12 @@ const journals = new Map(
     .map((row) => [row.slice(0, row.indexOf(' ')), row.slice(row.indexOf(' ') + 1)]),
 );
 
-/** LaTeX with the journals' names in place of their macros. */
-export function withJournalNames(latex: string): string {
-  return latex.replace(/\\([a-z]+)(?![a-zA-Z])/g, (macro, name: string) => journals.get(name) ?? macro);
-}
+/** A macro that is a whole field, or that stands between year and volume. */
+const inPlaceOfJournal = /^\{?\\([a-zA-Z]+)\}?$|(?<=\d{4}[a-z]?,\s+)\\([a-z]+)(?=,\s+\d)/g;
 
-/** The field of a journal. An unknown macro gives its own name, which is usually an abbreviation. */
-export function journalName(latex: string): string {
-  return withJournalNames(latex).replace(/^\{?\\([a-zA-Z]+)\}?$/, '$1');
+/** LaTeX with the journals' names in place of their macros. An unknown one gives its own name, usually an abbreviation. */
+export function withJournalNames(latex: string): string {
+  return latex
+    .replace(/\\([a-z]+)(?![a-zA-Z])/g, (macro, name: string) => journals.get(name) ?? macro)
+    .replace(inPlaceOfJournal, '$1$2');
 }

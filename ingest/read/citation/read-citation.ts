@@ -146,8 +146,8 @@ function publishedTitle(text: string, start: number, year: number | null): Citat
 function withoutTitle(text: string, people: NameList): CitationReading | null {
   const { start, year } = afterNames(text, people);
   const rest = text.slice(start).replace(trailingPreprint, '');
-  if (!/\p{L}/u.test(rest) && start < text.length && (rest === '' || year !== null))
-    return { title: '', ...authorsOf(people), year, venue: null, ...printOf(rest), certainty: 'likely' };
+  if (rest === '' && start < text.length)
+    return { title: '', ...authorsOf(people), year, venue: null, certainty: 'likely' };
   // Each character fits one alternative only: otherwise a line of "vol. 1(vol. 1(" would take for ever.
   const numbers = /(?:[\s,;:.()–—-]|\b(?:vol|no|pp?|pages?|art)\b|\b[A-Z]?\d+[A-Za-z]?\b)+$/i.exec(rest);
   const print = numbers === null ? undefined : printIn(rest);
@@ -237,8 +237,6 @@ export function isFollowedByTitle(text: string, { end, evidence, hasMore, isSurn
   // Behind the full stop of an initial, a title may begin with anything: "1H NMR …", "‘Immunising’ physicians …".
   if (evidence >= 3 && text[end - 1] === '.' && /^\s+(?:[^\p{Ll}\s]|[α-ω]|\p{Ll}+[-:\d\p{Lu}]).*\p{L}{3}/u.test(rest))
     return true;
-  // Year, volume and page: the journal was a macro that is not known.
-  if (evidence >= 3 && /^[\s,]*\(?\d{4}\)?(?:[\s,]+\d+){2}\W*$/.test(rest)) return true;
   // A system's name may begin with a small letter: "bLSM: …", "f4: …".
   if (!/^\s*(?:[.,:;(–—-]|\d{4})|^\s+(?:\p{Lu}|\p{Ll}{1,3}[\p{Lu}\d][\p{L}\d]*[:\s])/u.test(rest)) return false;
   const words = rest.replace(/\b(?:19|20)\d\d\b/g, '').match(/\p{L}&?\p{L}+/gu) ?? [];

@@ -1,6 +1,8 @@
 /** LaTeX values around citation-js: made ready for its parser, and made plain text without it where it gives up. */
+
 import { splitFormulas } from '../../../graph/model/tex-math.ts';
 import { withoutFormatting } from '../../titles.ts';
+import { withoutInvisible } from '../entry/invisible.ts';
 import { knownCommands } from './citation-js.ts';
 import { hideFormulas, showFormulas, symbols } from './formulas.ts';
 
@@ -20,6 +22,8 @@ const signs: Readonly<Record<string, string>> = {
   min: 'min',
   max: 'max',
 };
+/** Stands for a backslash that is text, until the commands are gone. */
+const backslash = '\uf6ff';
 // Commands whose argument orders bibliographies and is never printed.
 const unprinted = /\\(?:noopsort|noop|sortkey|SortNoop|vphantom|hspace|vspace|label|citep?)\*?\s*\{[^{}]*\}/g;
 
@@ -33,6 +37,7 @@ export function prepareLatex(value: string): string {
   // The American Physical Society writes each accent twice, for math and for text.
   const text = hideFormulas(value.replace(/\\ifmmode.{0,80}?\\else\s*(.{0,80}?)\\fi(?![a-z])(?:\{\}| )?/g, '{$1}'))
     .replace(unprinted, '')
+    .replace(/\\textbackslash(?![a-zA-Z])(?:\{\}| )?/g, backslash)
     // An accent on a dotless i or j is that letter with its accent.
     .replace(/(\\(?:["'`^~=.]|[uvHrck](?![a-zA-Z])))\s*(?:\{\\([ij])\s*\}|\\([ij])(?![a-zA-Z]))/g, '$1{$2$3}')
     .replace(/\\[-/*]/g, '')
@@ -45,13 +50,17 @@ export function prepareLatex(value: string): string {
   return text.replace(/(?<!\\)\$/g, '\\$');
 }
 
+/** Not the backslashes of "A\B" and "C:\Users". */
+const command = /(?:(?<![\p{L}\d:)])\\|\\(?=[a-z]+\{))([A-Za-z]{2,}) ?/gu;
+
 /** citation-js's rich text as plain text: no tags, no commands outside formulas, single spaces. */
 export function plainText(text: string): string {
-  const plain = withoutFormatting(showFormulas(text));
-  if (!plain.includes('\\')) return plain;
+  const plain = withoutFormatting(withoutInvisible(showFormulas(text)));
+  if (!/[\\\uf6ff]/.test(plain)) return plain;
   return splitFormulas(plain)
-    .map((part, at) => (at % 2 === 1 ? `$${part}$` : part.replace(/\\([A-Za-z]+) ?/g, '$1 ')))
+    .map((part, at) => (at % 2 === 1 ? `$${part}$` : part.replace(command, '$1 ')))
     .join('')
+    .replaceAll(backslash, '\\')
     .trim();
 }
 

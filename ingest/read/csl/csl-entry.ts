@@ -5,7 +5,7 @@
 
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
-import { type PaperType, type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
+import { type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import { editorName } from '../../../graph/names/name-parts.ts';
 import type { BibliographicDetails, BibliographicEntry } from '../entry/bibliographic-item.ts';
@@ -15,6 +15,7 @@ import { linkRole } from '../links/link-role.ts';
 import { plainText } from './bibtex-latex.ts';
 import type { CslLike } from './citation-js.ts';
 import { peopleOf } from './csl-names.ts';
+import { kindsOfTypes, typesOfKinds, typesOfTypes } from './csl-types.ts';
 import { type FurtherFields, furtherCsl } from './further-fields.ts';
 import { ownKey, pinnedKey } from './own-key.ts';
 
@@ -38,60 +39,6 @@ export interface CslContext {
   readonly collections?: readonly (readonly string[])[];
 }
 
-/** Kinds of CSL's types and of Crossref's; what is not here is judged by its links. */
-const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
-  article: 'paper',
-  'article-journal': 'paper',
-  'article-magazine': 'paper',
-  'journal-article': 'paper',
-  'paper-conference': 'paper',
-  'proceedings-article': 'paper',
-  chapter: 'paper',
-  'book-chapter': 'paper',
-  manuscript: 'paper',
-  preprint: 'paper',
-  'posted-content': 'paper',
-  review: 'paper',
-  'review-book': 'paper',
-  book: 'book',
-  monograph: 'book',
-  'edited-book': 'book',
-  collection: 'book',
-  thesis: 'thesis',
-  dissertation: 'thesis',
-  report: 'report',
-  periodical: 'venue',
-  proceedings: 'venue',
-  journal: 'venue',
-  speech: 'talk',
-  motion_picture: 'video',
-  broadcast: 'video',
-  software: 'tool',
-  'post-weblog': 'blog',
-  post: 'other',
-  dataset: 'other',
-  standard: 'other',
-  patent: 'other',
-  bill: 'other',
-  legislation: 'other',
-  legal_case: 'other',
-  treaty: 'other',
-  regulation: 'other',
-  hearing: 'other',
-  figure: 'other',
-  graphic: 'other',
-  map: 'other',
-  song: 'other',
-  musical_score: 'other',
-  performance: 'other',
-  interview: 'other',
-  personal_communication: 'other',
-  'article-newspaper': 'other',
-  entry: 'other',
-  'entry-dictionary': 'other',
-  'entry-encyclopedia': 'other',
-};
-
 export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry {
   for (const field of ['title', 'abstract', 'container-title'])
     checkLength('field', text(item[field]), `Line ${context.line}`);
@@ -104,7 +51,8 @@ export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry
   const own = ownKey(item, context.citationKey, authors[0]);
   // Zotero's ids are URLs.
   const citationKey = own ?? (context.citationKey?.includes('://') ? undefined : context.citationKey);
-  const title = plainText(text(item.title) ?? '');
+  // Scopus appends the title in its original language.
+  const title = plainText(text(item.title) ?? '').replace(/(?<=\S); \[.+\]$/, '');
   const venue = venueOf(item);
   const entry = {
     line: context.line,
@@ -129,26 +77,6 @@ export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry
   const collections = context.collections ?? [];
   return { ...entry, kind, kindReason, details, ...(collections.length === 0 ? {} : { collections }) };
 }
-
-/** The file's own type where the graph has it, else what the kind amounts to. */
-const typesOfTypes: Readonly<Record<string, PaperType>> = {
-  'article-magazine': 'article-journal',
-  'journal-article': 'article-journal',
-  'proceedings-article': 'paper-conference',
-  'book-chapter': 'chapter',
-  'posted-content': 'article',
-  preprint: 'article',
-  monograph: 'book',
-  'edited-book': 'book',
-  collection: 'book',
-  dissertation: 'thesis',
-};
-const typesOfKinds: Readonly<Partial<Record<EntryKind, PaperType>>> = {
-  book: 'book',
-  thesis: 'thesis',
-  report: 'report',
-  tool: 'software',
-};
 
 function detailsOf(item: CslLike, kind: EntryKind, { further, properNames = [] }: CslContext): BibliographicDetails {
   const type = text(item.type) ?? '';

@@ -57,7 +57,7 @@ const mostWarnings = 50;
  */
 export function bibliographicItems(entries: readonly BibliographicEntry[]): ReadItem[] {
   const keys = new KeyRegister();
-  const placed = entries.flatMap((entry) => {
+  const placed = entries.map(withBareDois).flatMap((entry) => {
     const urls = entry.urls.length > 0 ? entry.urls : identifierUrls(entry.identifiers);
     const links = urls.map((url): EntryLink => ({ url, role: linkRole(url, ''), text: '' }));
     const mention = mentionOf(entry, links);
@@ -79,6 +79,17 @@ export function bibliographicItems(entries: readonly BibliographicEntry[]): Read
       mentions: mention === null ? [] : [mention],
     };
   });
+}
+
+/** What is left of a publisher's URL when a database copies the DOI from it. */
+const pageOfDoi = /(?<=\/.+)\/(?:full|abstract|meta|e?pdf|fulltext\.html)$/;
+
+function withBareDois(entry: BibliographicEntry): BibliographicEntry {
+  const bare = <T extends { readonly identifiers: Identifiers }>(work: T): T => {
+    const doi = work.identifiers.doi?.replace(pageOfDoi, '');
+    return doi === work.identifiers.doi ? work : { ...work, identifiers: { ...work.identifiers, doi } };
+  };
+  return { ...bare(entry), ...(entry.references && { references: entry.references.map(bare) }) };
 }
 
 function mentionOf(entry: BibliographicEntry, links: readonly EntryLink[]): PaperMention | null {

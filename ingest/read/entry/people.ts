@@ -1,5 +1,7 @@
 /** Names as databases and spreadsheets write them: "Berg AB", "BERG, AB", "Berg, Anna (5652)", several in one cell. */
+
 import { type CslName, guessName, isUnnamed, others, withoutOthers } from '../../../graph/names/name-parts.ts';
+import { isGiven } from '../citation/name-forms.ts';
 
 const initials = String.raw`(?:\p{Lu}\.?[ -]{0,2}){1,5}`;
 const onlyInitials = new RegExp(`^${initials}$`, 'u');
@@ -12,16 +14,60 @@ const maxNameLength = 300;
 
 /** The people of a cell, with `others` at the end if the list is cut short. */
 export function readPeople(cell = ''): CslName[] {
-  const text = cell
-    .normalize('NFC')
-    .replace(/\s+/g, ' ')
-    .replace(/ ?\((?:\d+|[^\s()@]+@[^\s()]+)\)/g, '');
-  const names = (/[;|；]/.test(text) ? text.split(/[;|；]/) : text.split(/,? (?:and|&) |[、，]/).flatMap(splitAtCommas))
-    .map((name) => name.trim().replace(/^(?:and|&) /, ''))
-    .filter((name) => name !== '');
+  const names = splitPeople(cell.replace(/ ?\((?:\d+|[^\s()@]+@[^\s()]+)\)/g, ''), 'several');
   const people = names.flatMap((name) => readPerson(name) ?? []);
   const last = names.at(-1) ?? '';
   return people.length > 0 && (isUnnamed(last) || withoutOthers(last) !== last) ? [...people, others] : people;
+}
+
+/**
+ * The names in one field, as they are written.
+ * @param expected `one` where the format has a field for each person: a text is then split only if all parts are people
+ */
+export function splitPeople(field: string, expected: 'one' | 'several'): string[] {
+  const text = withSemicolons(field.normalize('NFC').trim()).replace(/\s+/g, ' ');
+  const pieces = text.split(/(?<!&#?\w{1,8})[;|；]/).map((piece) => piece.trim().replace(/^(?:and|&) /, ''));
+  const names = pieces.length === 1 && expected === 'several' ? splitList(text) : pieces.flatMap(splitIfPeople);
+  return names.filter((name) => name !== '');
+}
+
+/** A list as Python, R or JSON prints it, or a name on each line. */
+function withSemicolons(text: string): string {
+  if (/^(?:\[|c\()\s*['"].*['"]\s*[\])]$/s.test(text))
+    return [...text.matchAll(/(['"])((?:\\.|(?!\1).)*)\1/gs)]
+      .map(([, , name]) => `${name!.replaceAll('\\', '')};`)
+      .join('');
+  const lines = text.split(/[,;]?[ \t]*\n\s*/);
+  const isOneName = (line: string) => splitList(line).length === 1 && isPerson(line) && !/[;|]|^and | and$/.test(line);
+  return lines.length > 1 && lines.every(isOneName) ? `${lines.join(';')};` : text;
+}
+
+function splitList(text: string): string[] {
+  return text
+    .split(/,? (?:and|&) |[、，]|(?<=\p{Script=Han}{2}),(?= ?\p{Script=Han}{2})/u)
+    .flatMap(splitAtCommas)
+    .map((name) => name.trim());
+}
+
+function splitIfPeople(text: string): string[] {
+  if (!/[,&、，]| and /.test(text) || text.endsWith(',')) return [text];
+  const names = text.split(/,? (?:and|&) /).flatMap((part) => (isInverted(part) ? part : splitList(part)));
+  return names.every((name) => isPerson(name) || isUnnamed(name)) ? names : [text];
+}
+
+/** "García Molina, Ana María" and "van Berg, Jr., John Paul" are one person; "Anna Berg, Eva Holm" are two. */
+function isInverted(text: string): boolean {
+  const [first = '', second = '', ...more] = text.split(/ ?, ?/);
+  if (more.length > 0) return more.length === 1 && suffix.test(second);
+  if (second === '' || /\p{Script=Han}{2}/u.test(first) || (initialsLast.test(first) && !suffix.test(second)))
+    return false;
+  const last = second.split(' ').at(-1)!;
+  const opensWithGiven = first.includes(' ') && (isGiven(first) || /^\p{Lu}\./u.test(first));
+  return !(opensWithGiven && second.includes(' ') && !isGiven(last) && !onlyInitials.test(last));
+}
+
+function isPerson(name: string): boolean {
+  return /^\p{Script=Han}{2,4}$/u.test(name) || guessName(name)?.given !== undefined;
 }
 
 /** A comma separates people, or a surname from its given names. */
@@ -31,9 +77,13 @@ function splitAtCommas(text: string): string[] {
   if (parts.length === 1) return text.split(/(?<= \S{1,30}\p{Ll}{2})(?<!Mac|Van)(?=\p{Lu}\S* )/u);
   const isOneInverted = parts.length === 2 && !parts.some(isUnnamed) && !initialsLast.test(parts[0]!);
   if (isOneInverted && parts.some((part) => surnameAlone.test(part))) return [text];
+  // "Berg, Anna, Holm, Eva": surnames and given names take turns.
+  const arePairs =
+    parts.length % 2 === 0 &&
+    parts.every((part, at) => (at % 2 === 0 ? surnameAlone.test(part) : isGiven(part) || onlyInitials.test(part)));
   const names: string[] = [];
-  for (const part of parts) {
-    const isRest = names.length > 0 && (onlyInitials.test(part) || suffix.test(part));
+  for (const [at, part] of parts.entries()) {
+    const isRest = names.length > 0 && (onlyInitials.test(part) || suffix.test(part) || (arePairs && at % 2 === 1));
     names.push(isRest ? `${names.pop()}, ${part}` : part);
   }
   return names;

@@ -58,7 +58,7 @@ export const wosTags: FieldNames = {
   authors: 'AF AU BF BA',
   groupAuthors: 'CA',
   editors: 'BE',
-  year: 'PY',
+  year: 'PY EY',
   date: 'PD EA',
   venue: 'SO',
   volume: 'VL',

@@ -1,21 +1,7 @@
 /** Exports with a tag before each value: Web of Science plain text, PubMed (MEDLINE, `.nbib`) and EndNote (`.enw`). */
-import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { TextFormat } from '../entry/format.ts';
-import { type FieldRecord, type Fields, pickFields, wosTags } from './fields.ts';
-import { recordList } from './record-list.ts';
-
-type Tags = Map<string, string[]>;
-
-interface Dialect {
-  /** Captures tag and value. Any other line continues the value above it. */
-  readonly tagLine: RegExp;
-  readonly firstTag: string;
-  /** Where a format has one, a record without it is cut off. */
-  readonly lastTag?: string;
-  /** Tags with one value on each line. */
-  readonly listTags: readonly string[];
-  fields(tags: Tags): Fields;
-}
+import { pickFields, wosTags } from './fields.ts';
+import { readerOf } from './tagged-reader.ts';
 
 export const webOfScience: TextFormat = {
   endings: ['ciw', 'isi'],
@@ -98,37 +84,3 @@ export const endnoteTagged: TextFormat = {
     fields: (tags) => pickFields(endnoteTags, (tag) => tags.get(tag)),
   }),
 };
-
-function readerOf(dialect: Dialect): TextFormat['read'] {
-  return (text, { name }) => {
-    const records: FieldRecord[] = [];
-    const warnings: string[] = [];
-    const { lastTag } = dialect;
-    for (const { line, tags } of splitRecords(checkBibliographyText(text, name), dialect)) {
-      records.push({ line, fields: dialect.fields(tags) });
-      if (lastTag !== undefined && !tags.has(lastTag))
-        warnings.push(`${name}, line ${line}: the record does not end with "${lastTag}"; the file may be cut off.`);
-    }
-    return recordList(records, name, warnings);
-  };
-}
-
-function* splitRecords(text: string, { tagLine, firstTag, listTags }: Dialect) {
-  let record: { readonly line: number; readonly tags: Tags } | undefined;
-  let current = '';
-  for (const [at, line] of text.split('\n').entries()) {
-    // Exports that were joined have a byte order mark each.
-    const [, tag, value = ''] = tagLine.exec(line.replace(/^\uFEFF/, '')) ?? [];
-    if (tag === firstTag) {
-      if (record !== undefined) yield record;
-      record = { line: at + 1, tags: new Map() };
-    }
-    if (record === undefined || line.trim() === '') continue;
-    current = tag ?? current;
-    const values = record.tags.get(current) ?? [];
-    if (tag !== undefined) values.push(value.trim());
-    else values.push(listTags.includes(current) ? line.trim() : `${values.pop()} ${line.trim()}`);
-    record.tags.set(current, values);
-  }
-  if (record !== undefined) yield record;
-}

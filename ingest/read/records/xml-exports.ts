@@ -13,7 +13,7 @@ export const pubmedXml = xmlFormat(
   pubmedFields,
 );
 
-function xmlFormat(start: RegExp, recordNames: string[], fieldsOf: (record: XmlElement) => Fields): TextFormat {
+export function xmlFormat(start: RegExp, recordNames: string[], fieldsOf: (record: XmlElement) => Fields): TextFormat {
   return {
     endings: [],
     hasRecords: true,
@@ -82,6 +82,10 @@ function articleId(parent: XmlElement, path: string, type: string): string {
   return textOf(select(parent, path).find(({ attributes }) => attributes.IdType === type));
 }
 
-function texts(parent: XmlElement, path: string): string[] {
-  return select(parent, path).map((element) => textOf(element).replace(/\s+/g, ' ').trim());
+export function texts(parent: XmlElement, path: string): string[] {
+  return select(parent, path).map(textIn);
+}
+
+export function textIn(element: XmlElement): string {
+  return textOf(element).replace(/\s+/g, ' ').trim();
 }

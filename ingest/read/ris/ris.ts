@@ -9,6 +9,7 @@ import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
 import { furtherRis } from '../csl/further-fields.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
+import { splitPeople } from '../entry/people.ts';
 import type { ReadListResult } from '../entry/read-item.ts';
 import { type RisRecord, splitRis } from './ris-records.ts';
 
@@ -127,13 +128,17 @@ function completed(csl: CslLike, tags: Tags): CslLike {
   const editors = authors === tags.get('AU') || authors === tags.get('A1') ? (tags.get('A2') ?? tags.get('ED')) : null;
   return {
     ...csl,
-    ...(editors ? { editor: editors } : {}),
+    ...(editors ? { editor: editors.flatMap(splitNames) } : {}),
     ...(title === undefined ? {} : { title }),
     ...(venue === undefined || csl['container-title'] !== undefined ? {} : { 'container-title': venue }),
-    author: authors,
+    author: authors.flatMap(splitNames),
     ...printedTags(first),
     issued: dateIn(tags) ?? year.find((each) => each !== null) ?? csl.issued ?? null,
   };
+}
+
+function splitNames(value: string): string[] {
+  return splitPeople(value, 'one');
 }
 
 /** "1998/05/01/" and "1998/05//" with month or day, as "1998-05-01". */

@@ -92,7 +92,7 @@ it.each(['------', '\\bysame', '\\leavevmode\\vrule height 2pt depth -1.6pt widt
 
 it.each([
   ['{Berg}, A., \\& {Vik}, D. 2019, \\apj, 870, 11, \\dodoi{10.4321/a}', null, 'The Astrophysical Journal'],
-  ['{Berg}, A., \\& {Vik}, D. 2019, \\unknown, 870, 11', null, null],
+  ['{Berg}, A., \\& {Vik}, D. 2019, \\unknown, 870, 11', null, 'unknown'],
   ['A.~Berg \\textit{et al.} [TIDE],\nPhys. Lett. B \\textbf{870} (2019), 11', null, 'Phys. Lett. B'],
   [
     "A.~Berg,\n%``Tidal modes in stars,''\nPhys. Lett. B \\textbf{870} (2019), 11",
@@ -102,7 +102,7 @@ it.each([
 ])('invents no title for \\bibitem %s', async (item, title, venue) => {
   const [entry] = (await readFileOf('a.bbl', `\\bibitem{a}\n${item}`)).entries;
   expect([entry.authors[0], entry.title, entry.year]).toEqual(['A. Berg', title, 2019]);
-  if (venue !== null) expect(entry).toMatchObject({ venue, volume: '870', pages: '11' });
+  expect(entry).toMatchObject({ venue, volume: '870', pages: '11' });
 });
 
 it('reads references in the Chinese standard style', async () => {
