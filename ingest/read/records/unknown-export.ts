@@ -21,12 +21,12 @@ export function refuseUnknownExport(head: string, name: string): void {
 }
 
 function isTagged(head: string): boolean {
-  const lines = head.split('\n').filter((line) => /^\S/.test(line));
+  const lines = head.split('\n').flatMap((line) => (/^ ?\S/.test(line) ? line.trim() : []));
   const short = lines.flatMap((line) => shortTag.exec(line) ?? []);
   // References can open with initials: "JF Muth. 1961. …"
   const hasFields = short.some((tag) => /^(?:T[I1]|%T|\{Title\})$/.test(tag));
   if (hasFields && new Set(short).size >= 3 && short.length >= lines.length / 2) return true;
-  const long = lines.flatMap((line) => longTag.exec(line.trimEnd()) ?? []);
+  const long = lines.flatMap((line) => longTag.exec(line) ?? []);
   const repeated = long.filter((tag) => long.indexOf(tag) !== long.lastIndexOf(tag));
   return new Set(repeated).size >= minLongTags && repeated.length >= lines.length / 3;
 }
