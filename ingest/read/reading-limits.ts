@@ -12,6 +12,9 @@ const timePerCharacter = 0.1;
 const growth = 50;
 const smallestResult = 1_000_000;
 
+/** The grammar's patterns are compiled on first use, which can take the whole limit. So one attempt is not counted. */
+let isCold = true;
+
 const room = createContext();
 const script = new Script('read()');
 
@@ -37,7 +40,9 @@ function withinTime<T>(name: string, limitMs: number, read: () => T): T {
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
       const { user, system } = process.cpuUsage(before);
-      if ((user + system) / 1000 >= limitMs * 0.9)
+      const isSpent = (user + system) / 1000 >= limitMs * 0.9;
+      if (isSpent && isCold) isCold = false;
+      else if (isSpent)
         throw tooCostly(
           name,
           `takes too long to read: the limit for its length is ${(limitMs / 1000).toFixed(1)} s of processor time`,

@@ -32,11 +32,10 @@ export function tidyNames(value: string): string {
     .replace(/\s+/g, ' ')
     .replace(/(?:^|\s)and(?=\s+and\s)/gi, '')
     .replace(/^\s*(?:and\s+)+|(?:\s+and)+\s*$/gi, '')
-    .replace(/,\s*(?=\band\s(?![^{}]*\})|$)/gi, ' ')
+    .replace(/,\s*(?=\band\s(?![^{}]{0,100}\})|$)/gi, ' ')
     .trim();
   // biblatex's "family=Berg, given=Anna" has commas of its own.
-  if (names.includes('=') || !/[;&、，；]|,(?:(?! and ).)*,|(?:^| and )[^,]* [^,]*,|\p{Script=Han},/u.test(names))
-    return names;
+  if (names.includes('=') || names.length > maxLength || !/[;&、，；,]/.test(names)) return names;
   // Groups in braces and commands are hidden as letters, so that nothing in them separates.
   const hidden: string[] = [];
   const hide = (latex: string) => `ǂ${String.fromCharCode(0x1400 + hidden.push(latex))}`;
@@ -48,6 +47,8 @@ export function tidyNames(value: string): string {
   return hidden.length > maxGroups ? names : show(people.join(' and ')).replaceAll(' & ', ' \\& ');
 }
 
+/** Longer lists are written by programs, which separate names properly. */
+const maxLength = 3000;
 const maxDepth = 4;
 /** Canadian syllabics, which stand for the groups, have so many letters. */
 const maxGroups = 600;

@@ -52,7 +52,7 @@ function splitList(text: string): string[] {
 function splitIfPeople(text: string): string[] {
   if (!/[,&、，]| and /.test(text) || text.endsWith(',')) return [text];
   const names = text.split(/,? (?:and|&) /).flatMap((part) => (isInverted(part) ? part : splitList(part)));
-  return names.every((name) => isPerson(name) || isUnnamed(name)) ? names : [text];
+  return names.length > 1 && names.every((name) => isPerson(name) || isUnnamed(name)) ? names : [text];
 }
 
 /** "García Molina, Ana María" and "van Berg, Jr., John Paul" are one person; "Anna Berg, Eva Holm" are two. */
