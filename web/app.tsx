@@ -13,6 +13,7 @@ import { useKeptFocus } from './panels/keep-focus.ts';
 import { onDemand } from './panels/on-demand.tsx';
 import { ReadAs } from './panels/search/read-as.tsx';
 import { SearchBox } from './panels/search/search-box.tsx';
+import { Starting } from './panels/topics/starting.tsx';
 import { Tray } from './panels/tray/tray.tsx';
 import { EmptyGraph, Waiting } from './panels/waiting.tsx';
 import { WorkspaceMenu } from './panels/workspaces/workspace-menu.tsx';
@@ -90,6 +91,7 @@ function Columns() {
   return (
     <>
       <section ref={column} class="column" id="list" aria-label="List" tabIndex={-1}>
+        <Starting />
         <Failure />
         <ReadAs />
         {isPaperOpen && <PaperPanel />}

@@ -1,6 +1,6 @@
 /** The topic that a text asks about, for offering to fetch it when the graph cannot answer. */
 import { parsePaperIdentifier } from '../model/identifiers.ts';
-import { topicCommand, topicIn } from '../model/topic.ts';
+import { adviceToFetch, topicIn } from '../model/topic.ts';
 import { type ReadOptions, readQuestion } from '../questions/read-question.ts';
 
 const maxWords = 8;
@@ -23,5 +23,5 @@ function isTopicName(words: string): boolean {
 
 /** A sentence with the command that fetches these words as a topic; empty if they cannot be one. */
 export function fetchAdvice(words: string | undefined): string {
-  return words !== undefined && isTopicName(words) ? `To fetch it as a topic: ${topicCommand(words)}` : '';
+  return words !== undefined && isTopicName(words) ? adviceToFetch(words) : '';
 }

@@ -26,6 +26,18 @@ export function topicCommand(words: string): string {
   return `stemma ingest ${quoted(`topic: ${words}`)}`;
 }
 
+const advice = 'To fetch it as a topic: ';
+
+export function adviceToFetch(words: string): string {
+  return advice + topicCommand(words);
+}
+
+/** Splits a hint that ends with `adviceToFetch` into the rest and the topic: the page shows a button instead of the command. */
+export function splitFetchAdvice(hint: string): [rest: string, words: string | undefined] {
+  const [rest = '', command] = hint.split(advice);
+  return [rest.trim(), /"topic: (.*)"$/.exec(command ?? '')?.[1]];
+}
+
 /** Words as one argument of a command. Drops what a shell would interpret inside double quotes; searches ignore it too. */
 export function quoted(words: string): string {
   return `"${words.replace(/[\s"`$\\!\p{Cc}]+/gu, ' ').trim()}"`;

@@ -27,24 +27,24 @@ test('an unrelated list moves to a workspace of its own, which is then renamed a
     await page.goto(server.url);
     await click('Add papers');
     await page.locator('input[type=file]').first().setInputFiles(join(field, 'list.md'));
-    await click('Move them to a new workspace');
+    await page.getByRole('button', { name: 'Move them to a new workspace' }).waitFor({ timeout: 120_000 });
     const requests = mock.log.length;
-    await page.getByLabel('Name of the workspace').fill('CRISPR');
     await picture(page, 'workspace-offer');
-    await click('Move');
-    await page.waitForURL(/\/w\/crispr\//, { timeout: 120_000 });
+    await click('Move them to a new workspace');
+    await page.waitForURL(/\/w\/crispr/, { timeout: 120_000 });
+    const name = /\/w\/([^/]+)/.exec(page.url())![1];
     await ready(page);
     await expect(column(page)).toContainText(/CRISPR/);
     await expect(page.locator('body')).not.toContainText(/Paxos|Raft/);
-    expect([await finds(''), await finds('/w/crispr')]).toEqual([
+    expect([await finds(''), await finds(`/w/${name}`)]).toEqual([
       [true, false],
       [false, true],
     ]);
     expect((await get('/api/stats')).papers).toBe(papers);
     expect(mock.log.slice(requests), 'requests that the shared cache did not answer').toEqual([]);
 
-    await click('Workspaces: crispr');
-    await click('Rename crispr');
+    await click(`Workspaces: ${name}`);
+    await click(`Rename ${name}`);
     await page.getByLabel('Name of the workspace').fill('gene editing');
     await picture(page, 'workspaces');
     expect(await violations(page)).toEqual([]);

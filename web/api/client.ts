@@ -56,7 +56,12 @@ export type Understood =
   /** The words have several meanings. */
   | { readonly choices: readonly SaidQuestion[] }
   /** Why they are no question, and the nearest questions. */
-  | { readonly notUnderstood: string; readonly nearest: readonly SaidQuestion[]; readonly papers: readonly Paper[] };
+  | {
+      readonly notUnderstood: string;
+      readonly nearest: readonly SaidQuestion[];
+      readonly topic?: string;
+      readonly papers: readonly Paper[];
+    };
 export type Answered = SaidQuestion & { readonly answer: ServerAnswered['answer'] };
 
 export interface StemmaQuestion {

@@ -1,26 +1,39 @@
 /** What went wrong with the question that was asked last. It stands over the list, so that nothing lies on the picture. */
+import { splitFetchAdvice } from '../../graph/model/topic.ts';
 import { useExplorer } from '../state/context.ts';
+import { fetchTopic, topicFetch } from '../state/topic-fetch.ts';
 
 export function Failure() {
-  const { status, shown, actions } = useExplorer();
+  const explorer = useExplorer();
+  const { status, shown, actions } = explorer;
   const { error } = status.value;
-  if (status.value.status !== 'failed' || error === null) return null;
+  if (status.value.status !== 'failed' || error === null || topicFetch.value !== null) return null;
   // Asking again does not help.
   const isMissing = error.code === 'not-found';
+  const [hint, words] = splitFetchAdvice(error.hint ?? '');
   return (
     <div class="failed" role="alert">
       <p>
-        <strong>{error.message}</strong> {error.hint}
+        <strong>{error.message}</strong> {hint}
         {shown.value !== null && <span class="muted"> Below is the answer before.</span>}
       </p>
       <p class="button-row">
+        {words !== undefined && (
+          <button type="button" class="button is-main" onClick={() => fetchTopic(explorer, { words })}>
+            Fetch this topic
+          </button>
+        )}
         {!isMissing && (
           <button type="button" class="button is-main" onClick={() => actions.refresh()}>
             Try again
           </button>
         )}
         {error.code !== 'offline' && (
-          <button type="button" class={isMissing ? 'button is-main' : 'button'} onClick={() => actions.goHome()}>
+          <button
+            type="button"
+            class={isMissing && words === undefined ? 'button is-main' : 'button'}
+            onClick={() => actions.goHome()}
+          >
             To the whole field
           </button>
         )}

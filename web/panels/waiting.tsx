@@ -18,7 +18,7 @@ export function EmptyGraph() {
   return (
     <div class="stage-message">
       <p>
-        <strong>No papers yet.</strong> Start from one paper (a DOI, URL, PMID or title), or from a reading list.
+        <strong>No papers yet.</strong> Start from a topic, one paper (a DOI, URL, PMID or title), or your files.
       </p>
       <button type="button" class="button is-main" onClick={() => actions.openAdding()}>
         Add papers

@@ -1,6 +1,7 @@
 /** What became of the lines of a list that is being added, in the groups in which a person wants to see them. Pure. */
 import type { AddedLine, Candidate, JobReport, NewList, ReviewItem, RunningJob } from '../api/adding-client.ts';
 import type { Entry, Paper } from '../api/client.ts';
+import type { JustAdded } from './own-workspace.ts';
 
 export interface AddedList {
   readonly given: NewList;
@@ -74,6 +75,19 @@ export function singlePaper(list: AddedList | undefined): string | null {
   if (only === undefined || found.length + open.length + missing.length > 1) return null;
   const { id, counts } = only.paper;
   return counts.citations + counts.references > 0 ? id : null;
+}
+
+/** What it takes to move a list that was just added to another workspace; null until it is read. */
+export function movableOf(list: AddedList): JustAdded | null {
+  const { given, job, read } = list;
+  if (read === null || job === null) return null;
+  const sent = given.text === undefined ? 1 : ownLines(given, job.lines).length;
+  const isWhole =
+    (given.adds !== true || read.entries.length <= sent) && read.entries.every(({ decidedBy }) => decidedBy === 'rule');
+  // Papers that are added one by one are in a list that says nothing of their subject.
+  const isOneByOne = given.adds === true && given.name === read.title;
+  const name = (isOneByOne ? groupsOf(list).found[0]?.paper.title : undefined) ?? read.title;
+  return { given, list: read, isWhole, name };
 }
 
 export function withReview(items: readonly ReviewItem[]): ReadonlyMap<string, readonly Candidate[]> {

@@ -54,6 +54,8 @@ export interface Explorer {
   offers(paper: Paper): readonly Offer[];
   /** Questions to try on a field. @param papers those that stand for it, the most cited first */
   examples(papers: readonly Paper[], abort: AbortSignal): Promise<readonly Example[]>;
+  /** The address of the answer to what the server understood, in any workspace. */
+  addressOf(asked: SaidQuestion): string;
   readonly actions: Actions;
 }
 
@@ -206,7 +208,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       const { question: understood } = asked;
       const [paper, second] = 'of' in understood ? (understood.of?.papers ?? []) : [];
       const isOnePaper = understood.ask === 'paper' && understood.of.kind === 'paper' && second === undefined;
-      const next = kinds.map((kind) => kind.fromAsked?.(asked) ?? null).find((each) => each !== null);
+      const next = questionFor(kinds, asked);
       if (isOnePaper && paper !== undefined) actions.findPaper(paper);
       else if (next !== undefined) actions.ask(next);
       request.value = others === undefined ? null : { parts: [asked, ...others], question: question.peek() };
@@ -294,8 +296,14 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       return found.filter((example) => example !== null);
     },
     offers: (paper) => kinds.flatMap((kind) => kind.about?.(paper) ?? []),
+    addressOf: (asked) =>
+      printAddress(kinds, { question: questionFor(kinds, asked) ?? home, paper: null, selected: [] }),
     actions,
   };
+}
+
+function questionFor(kinds: Kinds, asked: SaidQuestion): Question | undefined {
+  return kinds.map((kind) => kind.fromAsked?.(asked) ?? null).find((each) => each !== null);
 }
 
 /** Systems have no BibTeX. */

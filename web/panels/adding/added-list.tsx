@@ -7,6 +7,7 @@ import {
   doneShare,
   groupsOf,
   type LineGroups,
+  movableOf,
   notLookedUp,
   ownLines,
 } from '../../state/added-lines.ts';
@@ -25,6 +26,7 @@ export function AddedListView(props: Props) {
   const { list } = props;
   const { given, job, read, failure } = list;
   const lines = ownLines(given, job?.lines ?? []);
+  const movable = movableOf(list);
   return (
     <section class="added" aria-busy={read === null && failure === null && job?.status !== 'cancelled'}>
       <h3 dir="auto">{read?.title ?? given.url ?? given.name}</h3>
@@ -47,16 +49,7 @@ export function AddedListView(props: Props) {
           ))}
         </ul>
       )}
-      {read !== null && job !== null && (
-        <WorkspaceOffer
-          given={given}
-          list={read}
-          isWhole={
-            (given.adds !== true || read.entries.length <= (given.text === undefined ? 1 : lines.length)) &&
-            read.entries.every(({ decidedBy }) => decidedBy === 'rule')
-          }
-        />
-      )}
+      {movable !== null && <WorkspaceOffer {...movable} />}
       {read !== null && <Groups {...props} groups={groupsOf(list)} listId={read.id} />}
     </section>
   );

@@ -1,8 +1,10 @@
 /** Where papers are given: text in a field, files by choice or dropped on it. */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { topicIn } from '../../../graph/model/topic.ts';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
+import { fetchTopic } from '../../state/topic-fetch.ts';
 import { droppedFiles } from './dropped-files.ts';
 import { fileLists, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
 
@@ -12,7 +14,8 @@ interface Props {
 }
 
 export function AddingForm({ adding, text }: Props) {
-  const { actions } = useExplorer();
+  const explorer = useExplorer();
+  const { actions } = explorer;
   const pasted = useSignal(text);
   const name = useSignal('');
   const failure = useSignal<string | null>(null);
@@ -28,7 +31,9 @@ export function AddingForm({ adding, text }: Props) {
 
   const submit = () => {
     if (pasted.value.trim() === '') return;
-    void adding.add([givenList(pasted.value, name.value.trim() || proposed)]);
+    const words = topicIn(pasted.value);
+    if (words === null) void adding.add([givenList(pasted.value, name.value.trim() || proposed)]);
+    else void fetchTopic(explorer, { words });
     pasted.value = '';
     name.value = '';
   };

@@ -4,10 +4,11 @@ import { useEffect, useRef } from 'preact/hooks';
 import { createAddingApi } from '../../api/adding-client.ts';
 import { listOf } from '../../questions/list.ts';
 import { stemmaOf } from '../../questions/stemma.ts';
-import { type AddedList, groupsOf, ownLines } from '../../state/added-lines.ts';
+import { type AddedList, groupsOf, movableOf, ownLines } from '../../state/added-lines.ts';
 import { type Adding, createAdding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Explorer } from '../../state/explorer.ts';
+import { justAdded } from '../../state/own-workspace.ts';
 import { count } from '../../state/paper-words.ts';
 import { TokenForm } from '../token-form.tsx';
 import { AddedListView } from './added-list.tsx';
@@ -23,8 +24,10 @@ function addingOf({ api, actions }: Explorer): Adding {
     api: createAddingApi(),
     list: (id) => api.list(id),
     onShow: (list, paper) => {
-      if (paper !== null) actions.ask(stemmaOf([paper], { way: 'both' }));
-      else if (list !== null) {
+      if (paper !== null) {
+        actions.ask(stemmaOf([paper], { way: 'both' }));
+        justAdded.value = movableOf(store!.lists.peek().at(-1)!);
+      } else if (list !== null) {
         actions.ask(listOf({ readingList: list }));
         // What was added stays beside the picture until it is closed.
         actions.openAdding();

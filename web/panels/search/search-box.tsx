@@ -5,11 +5,13 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { useExplorer } from '../../state/context.ts';
+import { fetchTopic, offerTopic, type WantedTopic } from '../../state/topic-fetch.ts';
 import { namesOnePaper } from '../adding/given-lists.ts';
 import { takesText } from '../takes-text.ts';
 import { useLoaded } from '../use-loaded.ts';
 import { SuggestionList } from './suggestion-list.tsx';
 import { meantPaper, movedTo, type Suggestion, suggestionsFor } from './suggestions.ts';
+import { wantedTopic } from './wanted-topic.ts';
 
 /** Milliseconds without a key after which the server is asked. */
 const pause = 120;
@@ -18,7 +20,8 @@ const mostPapers = 12;
 const maxSearch = 400;
 
 export function SearchBox() {
-  const { api, actions, offers } = useExplorer();
+  const explorer = useExplorer();
+  const { api, actions, offers } = explorer;
   const input = useRef<HTMLInputElement>(null);
   const typed = useSignal('');
   const text = useSignal('');
@@ -35,7 +38,7 @@ export function SearchBox() {
     const meant = meantPaper(understood);
     const isMissing = meant !== null && papers.every(({ id }) => id !== meant);
     const found = isMissing ? [...papers, ...(await api.papers([meant], abort))] : papers;
-    return { asked, ...suggestionsFor(asked, understood, found, offers) };
+    return { asked, topic: wantedTopic(asked, understood), ...suggestionsFor(asked, understood, found, offers) };
   });
   useSlash(input);
   useEffect(() => {
@@ -77,6 +80,14 @@ export function SearchBox() {
     typed.value = '';
     text.value = '';
   };
+  const leaveFor = (act: (topic: WantedTopic) => void) => {
+    close();
+    act(value!.topic!);
+    typed.value = '';
+    text.value = '';
+  };
+  /** Enter only opens the form: nothing is sent to a source until the reader says so. */
+  const isNewTopic = isCurrent && value.topic !== null && value.nothing !== null && value.nothing !== 'not-sure';
   /** Enter adds what can only be one paper. Other text may be a typing mistake, and waits for "Add it". */
   const isNewPaper =
     isCurrent && value.nothing === 'not-here' && (namesOnePaper(value.asked) || /^https?:\/\/\S+$/.test(value.asked));
@@ -84,6 +95,7 @@ export function SearchBox() {
     const first = marked === null ? undefined : suggestions[marked];
     if (isWaiting.value && isCurrent && first !== undefined) choose(first);
     else if (isWaiting.value && isNewPaper) add();
+    else if (isWaiting.value && isNewTopic) leaveFor(offerTopic);
   }, [isWaiting.value, isCurrent]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Escape') {
@@ -94,6 +106,7 @@ export function SearchBox() {
       // What the reader went to with the arrows is meant as it stands there.
       if (suggestion !== undefined && (isCurrent || at.value !== null)) choose(suggestion);
       else if (isNewPaper) add();
+      else if (isNewTopic) leaveFor(offerTopic);
       else isWaiting.value = !isCurrent;
     } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
       isOpen.value = true;
@@ -139,6 +152,8 @@ export function SearchBox() {
         failure={status === 'failed' ? (error?.message ?? null) : null}
         choose={choose}
         add={add}
+        topic={value?.topic ?? null}
+        fetchTopic={() => leaveFor((topic) => void fetchTopic(explorer, topic))}
         again={again}
       />
     </search>

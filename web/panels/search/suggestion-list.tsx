@@ -3,6 +3,7 @@
 import { useExplorer } from '../../state/context.ts';
 import { calledName, factsLine } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
+import type { WantedTopic } from '../../state/topic-fetch.ts';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
 import { useLoaded } from '../use-loaded.ts';
 import type { Suggestion, Suggestions } from './suggestions.ts';
@@ -17,6 +18,8 @@ interface Props {
   readonly failure: string | null;
   readonly choose: (suggestion: Suggestion) => void;
   readonly add: () => void;
+  readonly topic: WantedTopic | null;
+  readonly fetchTopic: () => void;
   readonly again: () => void;
 }
 
@@ -46,15 +49,18 @@ export function SuggestionList({ isShown, suggestions, marked, choose, ...rest }
   );
 }
 
-function Foot({ suggestions, text, isLoading, failure, add, again }: Omit<Props, 'isShown' | 'marked' | 'choose'>) {
+function Foot(props: Omit<Props, 'isShown' | 'marked' | 'choose'>) {
+  const { suggestions, text, isLoading, failure, add, topic, fetchTopic, again } = props;
   const nothing = suggestions?.nothing ?? null;
   return (
     <div class={nothing === null ? 'search-foot' : 'search-foot is-first'}>
       <p role="status">
         {isLoading && 'Looking …'}
         {failure}
-        {failure === null && nothing === 'not-here' && `“${text}” is not in this graph.`}
-        {failure === null && nothing === 'not-understood' && 'This is not a question that Stemma knows.'}
+        {failure === null && nothing === 'not-here' && `“${topic?.words ?? text}” is not in this graph.`}
+        {failure === null &&
+          nothing === 'not-understood' &&
+          (topic === null ? 'This is not a question that Stemma knows.' : `“${topic.words}” is not in this graph.`)}
         {failure === null &&
           nothing === 'not-sure' &&
           'Stemma is not sure what you ask. Choose a question, or ask more briefly.'}
@@ -62,6 +68,11 @@ function Foot({ suggestions, text, isLoading, failure, add, again }: Omit<Props,
       {failure !== null && (
         <button type="button" class="link-button" onClick={again}>
           Try again
+        </button>
+      )}
+      {failure === null && topic !== null && (
+        <button type="button" class={nothing === null ? 'link-button' : 'button is-main'} onClick={fetchTopic}>
+          Fetch this topic
         </button>
       )}
       {failure === null && (

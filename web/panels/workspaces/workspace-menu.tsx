@@ -101,7 +101,7 @@ function WorkspaceChange({ change, onEnd }: { readonly change: Change; onEnd(): 
   );
 }
 
-export function WorkspaceName({ proposed }: { readonly proposed: string }) {
+function WorkspaceName({ proposed }: { readonly proposed: string }) {
   return (
     <label>
       Name of the workspace <input name="name" defaultValue={proposed} maxLength={50} autocomplete="off" required />

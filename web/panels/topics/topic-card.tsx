@@ -1,0 +1,126 @@
+/** Above the answer: the form that fetches a topic, its progress, and its meanings or the reason why it failed. */
+import { useEffect, useRef } from 'preact/hooks';
+import { allMeanings, type TopicMeaning } from '../../../graph/model/topic.ts';
+import type { RunningJob } from '../../api/adding-client.ts';
+import { keepToken } from '../../api/token.ts';
+import { doneShare } from '../../state/added-lines.ts';
+import { useExplorer } from '../../state/context.ts';
+import { fetchTopic, type TopicFetch, topicFetch } from '../../state/topic-fetch.ts';
+import { TokenForm } from '../token-form.tsx';
+import '../growing/growing.css';
+
+const steps: Partial<Record<RunningJob['progress'][number]['stage'], string>> = {
+  search: 'Searching titles and abstracts …',
+  expand: 'Following the references that the papers share …',
+  citations: 'Adding recent work …',
+};
+
+export function TopicCard({ state }: { readonly state: TopicFetch }) {
+  const explorer = useExplorer();
+  const card = useRef<HTMLElement>(null);
+  const { words, asked, isRunning, job, error } = state;
+  const meanings = isRunning ? undefined : job?.meanings;
+  useEffect(() => {
+    card.current!.querySelector<HTMLElement>('input, button')?.focus();
+    // On a phone the picture stands above.
+    card.current!.scrollIntoView({ block: 'nearest' });
+  }, [isRunning, words]);
+  const start = (topic: string): void =>
+    void fetchTopic(explorer, { words: topic, asked: asked?.replace(words, () => topic) });
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    start(String(new FormData(event.currentTarget as HTMLFormElement).get('topic')).trim());
+  };
+  const close = (): void => {
+    topicFetch.value = null;
+  };
+  const retryWith = (token: string): void => {
+    keepToken(token);
+    start(words);
+  };
+  if (isRunning) {
+    const stage = job?.progress.at(-1)?.stage ?? 'search';
+    return (
+      <section ref={card} class="topic-card card" aria-label="Fetch a topic">
+        <b dir="auto">Fetching “{words}”</b>
+        <p class="job-progress">
+          <progress value={job === null ? 0 : doneShare(job)} max={1} aria-label="Fetching the topic" />
+          <button type="button" class="link-button" onClick={() => state.stop?.()}>
+            Stop
+          </button>
+        </p>
+        <p class="muted" role="status">
+          {steps[stage] ?? 'Building the graph …'}
+        </p>
+      </section>
+    );
+  }
+  return (
+    <section ref={card} class="topic-card card" aria-label="Fetch a topic">
+      {meanings !== undefined && <Meanings words={words} meanings={meanings} choose={start} />}
+      {error?.code === 'unauthorized' && <TokenForm why={error.message} onToken={retryWith} />}
+      {error !== null && error.code !== 'unauthorized' && meanings === undefined && (
+        <p class="failure" role="alert" dir="auto">
+          {error.message} {error.hint}
+        </p>
+      )}
+      <form class="change-form" onSubmit={submit}>
+        <label>
+          Topic
+          <input
+            key={words}
+            name="topic"
+            dir="auto"
+            defaultValue={words}
+            maxLength={150}
+            autocomplete="off"
+            placeholder="optimal transport"
+            required
+          />
+        </label>
+        <p class="muted">Sends these words to OpenAlex, and fetches some hundred papers.</p>
+        <p class="button-row">
+          <button type="submit" class="button is-main">
+            Fetch this topic
+          </button>
+          <button type="button" class="button" onClick={close}>
+            Cancel
+          </button>
+        </p>
+      </form>
+    </section>
+  );
+}
+
+interface MeaningsProps {
+  readonly words: string;
+  readonly meanings: readonly TopicMeaning[];
+  readonly choose: (topic: string) => void;
+}
+
+function Meanings({ words, meanings, choose }: MeaningsProps) {
+  return (
+    <>
+      <p role="status" dir="auto">
+        <b>“{words}” has several meanings.</b> Which do you want?
+      </p>
+      <ul class="topic-meanings">
+        {meanings.map(({ topic, papers, example }) => (
+          <li key={topic} dir="auto">
+            <button type="button" class="link-button" onClick={() => choose(topic)}>
+              {topic}
+            </button>
+            <p class="muted">
+              {papers} hits, such as “{example}”
+            </p>
+          </li>
+        ))}
+        <li>
+          <button type="button" class="link-button" onClick={() => choose(`${words} ${allMeanings}`)}>
+            All of them together
+          </button>
+        </li>
+      </ul>
+    </>
+  );
+}
