@@ -1,5 +1,5 @@
 /**
- * `npm run bench:topics`: fetches the title of each survey as a topic, and compares what comes with the survey's references.
+ * `npm run bench:topics`: fetches the topic of each survey, and compares what comes with the survey's references.
  * The source is the graph around the surveys, searched by BM25 over its titles; no survey is in it. Needs `STEMMA_CORPUS`.
  */
 import { join } from 'node:path';
@@ -16,6 +16,10 @@ import { readLines } from './answers/files.ts';
 import type { Survey } from './answers/surveys.ts';
 
 const minReferences = 40;
+/** The year in which the graph ends. */
+const thisYear = 2025;
+/** A survey's topic is its title without these words. */
+const genre = /\b(?:surveys?|reviews?|comprehensive|overview|tutorial|systematic|literature)\b/gi;
 const keyOf = (at: number): string => `openalex:W${at}`;
 const placeOf = (key: string): number => Number(key.slice('openalex:W'.length));
 
@@ -73,7 +77,6 @@ async function main(folder: string): Promise<void> {
   const citers = papers.map((): number[] => []);
   for (const [at, { references }] of papers.entries()) for (const cited of references) citers[cited]!.push(at);
   const source = graphSource(papers, citers, new Set(surveys.flatMap(({ id }) => places.get(id) ?? [])));
-  const thisYear = papers.reduce((latest, { year }) => Math.max(latest, year ?? 0), 0);
   const rows = new Map<string, number[][]>();
   let [measured, divided] = [0, 0];
   for (const { title, references } of surveys) {
@@ -81,7 +84,11 @@ async function main(folder: string): Promise<void> {
     if (wanted.length < minReferences) continue;
     const classics = wanted.toSorted((a, b) => citers[b]!.length - citers[a]!.length || a - b).slice(0, 10);
     const asking = { found: new FoundWorks(), stages: new Stages(), signal: undefined };
-    const topic = await fetchTopic({ words: title, takesAllMeanings: true }, { sources: [source], thisYear }, asking);
+    const topic = await fetchTopic(
+      { words: title.replace(genre, ''), takesAllMeanings: true },
+      { sources: [source], thisYear },
+      asking,
+    );
     const note = (row: string, gathered: readonly SourceRecord[], first: readonly SourceRecord[]): void => {
       const has = new Set(gathered.map(({ key }) => placeOf(key)));
       const share = (some: readonly number[]): number => some.filter((at) => has.has(at)).length / some.length;

@@ -21,7 +21,7 @@ export function planTopic({ words }: Topic, sources: readonly MetadataSource[]):
     papers: topicSearch.hits + topicSize.cited,
     stages: [
       stage('search', ...searches.map((query) => planner.topic({ words, ...query }))),
-      stage('expand', planner.works(topicSize.cited + topicSize.spare)),
+      stage('expand', planner.works(topicSize.cited + topicSize.further)),
       ...recent.map((part) => stage('citations', part)),
     ],
   };
