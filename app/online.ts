@@ -90,6 +90,11 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     if (help !== undefined)
       lines.push(`Without a key, ${title} ${help}. With one in STEMMA_${name.toUpperCase()}_KEY: ${keyHelp}.`);
   }
+  if (parts.missing.some(({ source, operation }) => source === 's2' && operation !== 'search')) {
+    lines.push(
+      'Only Semantic Scholar has the references of most recent preprints, so these lack their citations. --pdfs reads them from the papers.',
+    );
+  }
   if (parts.missing.length > 0) lines.push('Run the same command later to fetch only what is missing.');
   for (const { name, attribution } of open.registrations) {
     const { answered = 0, fromCache = 0 } = parts.requests[name] ?? {};
@@ -102,6 +107,7 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
 function keylessLimit(name: string, { missing }: PartsMissing): string | undefined {
   const own = missing.filter(({ source }) => source === name);
   if (own.some(({ reason }) => reason === 'budget')) return 'gives one daily budget to your whole network';
+  if (own.some(({ reason }) => reason === 'throttled')) return 'refuses many requests';
   return own.some(({ detail }) => detail.includes('too busy for searches')) ? 'refuses searches under load' : undefined;
 }
 

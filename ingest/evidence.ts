@@ -6,6 +6,10 @@ import type { Author, PaperRecord, ReferenceString } from '../graph/model/paper.
 export type SourceRecord = Omit<PaperRecord, 'paper'> & {
   /** Further identifier keys that the source says name this work, sorted: merged ids, redirected DOIs, other versions. */
   readonly aliases?: readonly string[];
+  /** URLs of further open PDFs than `url`, those in repositories first. */
+  readonly copies?: readonly string[];
+  /** What its source said before the registry of its identifier overruled it. */
+  readonly overruled?: { readonly by: string; readonly title: string; readonly year: number | null };
 };
 
 /** A line of a record's reference list that has not been given to a work yet. */

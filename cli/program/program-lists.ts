@@ -65,7 +65,7 @@ export function addCheck(program: Command): void {
     .description('what is wrong with a reading list: retracted papers, dead links, wrong years, gaps')
     .option(
       '--only <kinds...>',
-      'only these: retracted, published, dead-link, moved-link, repeated, wrong-year, misspelt-title, unresolved, missing',
+      'only these: retracted, published, dead-link, moved-link, repeated, other-paper, wrong-year, misspelt-title, unresolved, missing',
     )
     .option('--no-links', 'do not ask whether links are dead')
     .option('--patch', 'write the changes as a patch for `git apply`')

@@ -12,6 +12,7 @@ const rules: Readonly<Record<FindingKind, string>> = {
   'moved-link': 'The page has moved',
   repeated: 'The paper is listed twice',
   'wrong-year': 'The year is wrong',
+  'other-paper': 'The identifier leads to another paper',
   'misspelt-title': 'The title is misspelt',
   unresolved: 'The line could not be resolved to a paper',
   missing: 'The list lacks a paper that many of its papers cite',

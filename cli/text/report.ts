@@ -16,7 +16,7 @@ export function describeReport(report: IngestReport): string {
     for (const warning of list.warnings) lines.push(`${list.title}: ${warning}`);
   }
   lines.push(...(report.topics ?? []).map(describeTopic), describeGraph(report));
-  lines.push(...describeLeft(report.left), ...describePdfs(report), ...describeKeys(report));
+  lines.push(...describeCorrections(report), ...describeLeft(report.left), ...describePdfs(report), ...describeKeys(report));
   for (const list of report.lists) lines.push(...describeList(list));
   for (const { topic } of report.topics ?? []) lines.push(`What to read first: stemma plan ${quoted(topic)}`);
   return printable(`${lines.join('\n')}\n`);
@@ -41,6 +41,11 @@ function describeKeys({ changedKeys = [] }: IngestReport): string[] {
     `${counted(changes.length, 'citation key')} changed: ${someOf(changes)}.`,
     '  A manuscript that cites the former keys keeps working with stemma export --format biblatex, which lists them in "ids".',
   ];
+}
+
+function describeCorrections({ corrections = [] }: IngestReport): string[] {
+  const more = corrections.length - shownEntries;
+  return [...corrections.slice(0, shownEntries), ...(more > 0 ? [`${counted(more, 'more record')} corrected.`] : [])];
 }
 
 /** Reports what the limits left out. */

@@ -12,6 +12,7 @@ import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
 import { type OnIngestEvent, stageProgress } from '../progress.ts';
 import type { BibliographySource } from '../sources/bibliography/bibliography-source.ts';
+import { otherPaperWarnings } from './check/other-paper.ts';
 import { type Followed, followIfThere } from './follow-library.ts';
 import { tellLines } from './line-events.ts';
 import {
@@ -23,6 +24,7 @@ import {
 } from './list-decisions.ts';
 import { type ReadList, readGivenLists } from './list-input.ts';
 import { type Found as LookedUp, type LookUpRequest, lookUp, nothingOnline } from './look-up.ts';
+import { describeCorrections } from './online/check-records.ts';
 import { findCitedRecords, mostCitedStubs, usualCitedWorks } from './online/cited-records.ts';
 import type { LeftOut } from './online/expansion-limit.ts';
 import { withEdges } from './online/find-online.ts';
@@ -62,6 +64,8 @@ export interface IngestReport extends Followed {
   readonly topics?: readonly TopicReport[];
   /** Present when citation keys were replaced: by the user's own, or because two papers became one. */
   readonly changedKeys?: readonly ChangedKey[];
+  /** Present when registries overruled records: a sentence on each. */
+  readonly corrections?: readonly string[];
   /** What networked sources could not say. */
   readonly online: PartsMissing;
   /** Works that the limits of the expansion left. */
@@ -203,7 +207,14 @@ export async function storeFound(
 ): Promise<IngestReport> {
   const read = await stores.library.transaction((current) => mergeFound(current, request, found, options));
   const followed = await followIfThere(stores, options.onEvent);
-  return { ...read, ...followed, online: namedParts(request.sources, found.online.stages), left: found.online.left };
+  const corrections = describeCorrections([...found.online.records, ...found.online.edge]);
+  return {
+    ...read,
+    ...followed,
+    ...(corrections.length > 0 && { corrections }),
+    online: namedParts(request.sources, found.online.stages),
+    left: found.online.left,
+  };
 }
 
 async function mergeFound(
@@ -281,8 +292,12 @@ function keptLists(library: Library, { lists, removeLists = [] }: IngestRequest)
   );
 }
 
-function listReport(library: Library, { list, warnings }: ReadList): IngestReport['lists'][number] {
+function listReport(library: Library, { list, items, warnings }: ReadList): IngestReport['lists'][number] {
   const entries = library.lists.entries(list.id);
   const needsYou = entries.filter(({ status }) => status === 'ambiguous' || status === 'unresolved');
-  return { ...summarizeList(list, entries), needsYou, warnings };
+  return {
+    ...summarizeList(list, entries),
+    needsYou,
+    warnings: [...warnings, ...otherPaperWarnings(library, items, entries)],
+  };
 }

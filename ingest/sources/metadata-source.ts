@@ -29,6 +29,10 @@ export interface SourceCapabilities {
   readonly asked?: 'always' | 'without-record' | 'without-references';
   /** Its place among the sources that titles are put to, one after the other until one is sure; never unless given. */
   readonly searchOrder?: number;
+  /** Identifiers that it is the registry of: its record of one outranks an aggregator's. */
+  readonly registers?: readonly Scheme[];
+  /** Some of its records have another work's title, or a repost's date and DOI: they are compared with the registries'. */
+  readonly needsChecking?: boolean;
   /** Its place among the sources that a topic is put to, until one answers. */
   readonly topicOrder?: number;
   /** A title search finds only works that have all its words: a title with a wrong subtitle is asked for without. */

@@ -6,7 +6,7 @@ inputs:
     description: The reading list, from the root of the repository
     default: README.md
   only:
-    description: "Kinds of findings, with spaces between: retracted published dead-link moved-link repeated wrong-year misspelt-title unresolved missing. All unless given"
+    description: "Kinds of findings, with spaces between: retracted published dead-link moved-link repeated other-paper wrong-year misspelt-title unresolved missing. All unless given"
     default: ""
   fail:
     description: Whether the job fails on a finding, and when no host answered

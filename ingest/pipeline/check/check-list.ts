@@ -10,6 +10,7 @@ import { addressesOf, links } from './links.ts';
 import { missing } from './missing.ts';
 import { misspeltTitle } from './misspelt-title.ts';
 import { nearMisses } from './near-miss.ts';
+import { otherPaper } from './other-paper.ts';
 import { published } from './published.ts';
 import { repeated } from './repeated.ts';
 import { retracted } from './retracted.ts';
@@ -63,6 +64,7 @@ export async function checkList({ library, graph }: Stores, request: CheckReques
     ...published(list),
     ...links(list, answers),
     ...repeated(list),
+    ...otherPaper(list),
     ...wrongYear(list),
     ...(isWanted('misspelt-title') ? await misspeltTitle(list, graph) : []),
     ...near.findings,

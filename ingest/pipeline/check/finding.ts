@@ -5,6 +5,7 @@ export const findingKinds = [
   'dead-link',
   'moved-link',
   'repeated',
+  'other-paper',
   'wrong-year',
   'misspelt-title',
   'unresolved',

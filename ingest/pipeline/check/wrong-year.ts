@@ -3,6 +3,7 @@
  * sources know the later ones better: an earlier year is wrong only when the line links to the very version that has another.
  */
 import type { PaperMention } from '../../read/entry/read-item.ts';
+import { yearOfArxiv } from '../online/arxiv-year.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
 import type { Finding } from './finding.ts';
 import { isYearSlip } from './title-slips.ts';
@@ -61,11 +62,4 @@ function yearsOf(list: CheckedList, paper: string, arxiv: string | undefined): S
   // One string alone may be a misprint.
   const known = [...own, yearOfArxiv(arxiv), ...(own.length > 0 || printed.length > 2 ? usual : [])];
   return new Set(known.filter((year) => year !== null));
-}
-
-/** 1407.3561 is of July 2014, cs/0102001 of February 2001. */
-function yearOfArxiv(id = ''): number | null {
-  const digits = /(?:^|\/)(\d\d)\d\d/.exec(id)?.[1];
-  if (digits === undefined) return null;
-  return Number(digits) + (Number(digits) > 90 ? 1900 : 2000);
 }

@@ -128,13 +128,21 @@ function checkAnswer(url: string, response: Response): void {
   const { status } = response;
   if (status === 404 || status === 410) throw new StemmaError('not-found', `There is nothing at ${url} (${status}).`);
   if (status < 200 || status > 299) {
-    throw unavailable(`${url} answers ${status}.`, status === 401 || status === 403 ? 'It may need a sign-in.' : null);
+    const message = `${url} answers ${status}.`;
+    throw status === 401 || status === 403 ? new RefusedFetch(message) : unavailable(message);
   }
   const type = (response.headers.get('content-type') ?? '').toLowerCase().split(';')[0]!.trim();
   if (!readable.test(type)) {
     throw new StemmaError('bad-input', `${url} is ${type}; expected a reading list as text.`, {
       hint: 'Give the address of the list itself: Markdown, BibTeX, RIS, CSL-JSON, HTML or plain text.',
     });
+  }
+}
+
+/** The host answered 401 or 403. */
+export class RefusedFetch extends StemmaError {
+  constructor(message: string) {
+    super('source-unavailable', message, { hint: 'It may need a sign-in.' });
   }
 }
 

@@ -11,7 +11,7 @@ import type { ReadItem } from '../../read/entry/read-item.ts';
 import type { IngestOptions, IngestReport } from '../ingest.ts';
 import { noteExpanded } from '../journal.ts';
 import { searchCited } from '../online/cited-records.ts';
-import { citingQuotes, citingWorks } from '../online/citing-works.ts';
+import { citingQuotes, citingWorks, maxQuotedSeeds } from '../online/citing-works.ts';
 import { followWorks, type OnlineFindings, withEdges } from '../online/find-online.ts';
 import { edgeLists } from '../online/follow-references.ts';
 import { type Asking, identify, type KeyGroup } from '../online/identify.ts';
@@ -137,7 +137,25 @@ async function fetchAround(
   });
   const stored = library.papers.described(papers).papers.flatMap(({ id }) => library.papers.recordsOf(id));
   const seeds = new Map([...stored, ...(own.records ?? [])].map((record) => [record.key, record]));
-  return withEdges(own, citing, await citingQuotes([...seeds.values()], sources, asking));
+  const citers = [...unquotedCiters(library, papers, sources), ...citing.records];
+  return withEdges(own, citing, await citingQuotes([...seeds.values()], sources, asking, { citers, seconds: 25 }));
+}
+
+/** Records of the stored papers that cite these, and for which the source of citing sentences has not answered yet. */
+function unquotedCiters(
+  library: Library,
+  papers: readonly string[],
+  sources: ExpandRequest['sources'],
+): SourceRecord[] {
+  const quoting = sources.find(({ quote }) => quote !== undefined)?.name;
+  if (quoting === undefined || papers.length > maxQuotedSeeds) return [];
+  const references = library.papers
+    .described(papers)
+    .papers.flatMap(({ id }) => library.papers.referencesTo(id, { limit: -1 }));
+  return library.papers
+    .ofRecords(references.map(({ record }) => record))
+    .filter(({ identifiers }) => !(quoting in identifiers))
+    .flatMap(({ id }) => library.papers.recordsOf(id).slice(0, 1));
 }
 
 /** Tells the records whose citation of the paper is stored already. */

@@ -1,8 +1,10 @@
 /** Fetches works that cite given papers (toward newer work), and the references that tie them into the graph. */
+import type { Quote } from '../../../graph/model/citation.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
-import type { SourceRecord, SourceReference } from '../../evidence.ts';
+import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 import { hashKey } from '../../library/key-hash.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
+import { checkRecords } from './check-records.ts';
 import { type CitingRequest, plannedCiting } from './citing-sample.ts';
 import type { ExpansionBudget } from './expansion-limit.ts';
 import { type Edge, edgeLists, referenceTo } from './follow-references.ts';
@@ -37,14 +39,15 @@ export async function citingWorks(
   }
   const chosen = search.budget?.chooseCitations([...fresh.values()], ({ length }) => length) ?? [...fresh.values()];
   for (const { record, source } of chosen.flat()) found.add(record, source);
-  const edge = await edgeLists(
-    chosen.map(([hit]) => hit!.record),
-    asking,
-  );
+  const records = chosen.map(([hit]) => hit!.record);
+  await checkRecords(records, sources, asking);
+  const edge = await edgeLists(records, asking);
   const implied = chosen
     .flat()
     .filter(({ record, request }) => !hasReferences([record]) && request.cited.length === 1)
-    .map(({ record, source, request }) => impliedReference(record, found.records.get(request.cited[0]!)!, source));
+    .map(({ record, source, request }) =>
+      impliedReference(record, found.records.get(request.cited[0]!)!, source.quote?.(record.key, request.cited[0]!)),
+    );
   return { ...edge, references: [...edge.references, ...implied] };
 }
 
@@ -91,42 +94,80 @@ async function fetchHits(
   return (await Promise.all(hits)).flat(2);
 }
 
-/** Each costs a large, slow request, so lists go without. */
+/** Each costs slow requests, so lists go without. */
 export const maxQuotedSeeds = 3;
+/** One request brings this many citing papers, the newest first. */
 const quotedCiters = 1_000;
 
+export interface Quoting {
+  /** Records of the papers whose sentences are wanted, from any source. */
+  readonly citers: readonly SourceRecord[];
+  /** How long the requests for single citing papers may take at the host's pace. */
+  readonly seconds: number;
+}
+
 /**
- * The sentences in which works of this run cite the seeds, with the records that carry them.
+ * The sentences in which papers cite the seeds, with the records that carry them. A famous seed has too many citers for one
+ * request, and a tree shows the most cited of them, not the newest: those are asked one by one.
  * @param seeds records of the source that has such sentences; others are ignored
  */
 export async function citingQuotes(
   seeds: readonly SourceRecord[],
   sources: readonly MetadataSource[],
-  { found, stages, signal }: Asking,
+  asking: Asking,
+  quoting: Quoting,
 ): Promise<Edge> {
+  const { found, stages, signal } = asking;
   const quoted = { records: [] as SourceRecord[], references: [] as SourceReference[], pending: [] };
   const source = sources.find(({ quote }) => quote !== undefined);
   const own = seeds.filter((seed) => seed.source === source?.name && seed.reportedCitationCount !== 0);
   if (source === undefined || own.length > maxQuotedSeeds) return quoted;
-  for (const seed of own) {
+  const famous = own.filter(({ reportedCitationCount = 0 }) => reportedCitationCount > quotedCiters);
+  for (const seed of own.filter((one) => !famous.includes(one))) {
     const planned = source.planner?.citations([seed.key], quotedCiters);
     const fetchAll = () => source.citations!(seed.key, quotedCiters, signal);
     for (const record of await stages.measure('citations', source, planned, fetchAll)) {
       const isInRun = found.related(identifierKeys(record.identifiers)).length > 0;
       if (!isInRun || source.quote!(record.key, seed.key) === undefined) continue;
       quoted.records.push(record);
-      quoted.references.push(impliedReference(record, seed, source));
+      quoted.references.push(impliedReference(record, seed, source.quote!(record.key, seed.key)));
+    }
+  }
+  if (famous.length === 0) return quoted;
+  const { records, references } = await listsOfMostCited(source, asking, quoting);
+  for (const record of records) {
+    // Also without a sentence: its record shows that this paper was asked.
+    quoted.records.push({ ...record, referencesStatus: 'unknown' });
+    for (const seed of famous) {
+      const isOfSeed = ({ record: citing, identifiers }: SourceReference): boolean =>
+        citing === record.key && identifierKeys(identifiers).includes(seed.key);
+      const quote = references.find(isOfSeed)?.influence?.quote;
+      if (quote !== undefined) quoted.references.push(impliedReference(record, seed, quote));
     }
   }
   return quoted;
+}
+
+function listsOfMostCited(
+  source: MetadataSource,
+  { stages, signal }: Asking,
+  { citers, seconds }: Quoting,
+): Promise<Evidence> {
+  const works = citers
+    .toSorted((a, b) => (b.reportedCitationCount ?? 0) - (a.reportedCitationCount ?? 0) || (a.key < b.key ? -1 : 1))
+    .map(({ identifiers }) => identifierKeys(identifiers))
+    .filter((keys) => keys.some((key) => source.capabilities.identifiers.some((one) => key.startsWith(`${one}:`))));
+  const secondsEach = source.planner?.citations([''], 1).seconds ?? 1;
+  const chosen = works.slice(0, Math.floor(seconds / secondsEach));
+  const planned = source.planner?.influence(chosen.length);
+  return stages.measure('citations', source, planned, () => source.influence!(chosen, signal));
 }
 
 /**
  * The reference of a citing work that came without its list. Its place is unknown: it gets one behind any real list that
  * depends on the cited record alone, so that a later run replaces this reference and no other.
  */
-function impliedReference(citing: SourceRecord, cited: SourceRecord, source: MetadataSource): SourceReference {
+function impliedReference(citing: SourceRecord, cited: SourceRecord, quote: Quote | undefined): SourceReference {
   const reference = referenceTo(cited, citing.key, 1e6 + (hashKey(cited.key) % 1e9));
-  const quote = source.quote?.(citing.key, cited.key);
   return quote === undefined ? reference : { ...reference, influence: { quote } };
 }

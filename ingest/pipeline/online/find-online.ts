@@ -60,6 +60,9 @@ export interface OnlineFindings {
   readonly stages?: readonly StageCount[];
 }
 
+/** The first tree of a paper waits no longer for citing sentences; `expand` fetches more. */
+const quotingSeconds = 10;
+
 export async function findOnline(
   request: OnlineRequest,
   onEvent: OnIngestEvent,
@@ -150,7 +153,7 @@ async function sampleCiting(
   if (citing.records.length === 0) return [];
   const keys = new Set(asking.found.related(seeds.flat()).flatMap(({ identifiers }) => identifierKeys(identifiers)));
   const ofSeeds = records.filter(({ identifiers }) => identifierKeys(identifiers).some((key) => keys.has(key)));
-  return [citing, await citingQuotes(ofSeeds, sources, asking)];
+  return [citing, await citingQuotes(ofSeeds, sources, asking, { citers: citing.records, seconds: quotingSeconds })];
 }
 
 function groupOf(mention: PaperMention, records: readonly SourceRecord[]): string[] {

@@ -8,6 +8,7 @@ import { authorNames, type SourceRecord, type SourceReference } from '../../evid
 import type { PendingReference } from '../../library/pending-references.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
+import { checkRecords } from './check-records.ts';
 import { ExpansionBudget } from './expansion-limit.ts';
 import { type FoundWorks, hasReferences } from './found-works.ts';
 import type { Asking } from './identify.ts';
@@ -58,9 +59,9 @@ export async function followReferences(
     const byOwnId = followed.filter(({ identifiers }) => (sources[0]?.name ?? '') in identifiers);
     await nameEntries(byOwnId, sources.slice(0, 1), asking);
     await nameEntries(followed, sources, asking);
-    level = followed
-      .flatMap(({ identifiers }) => found.related(identifierKeys(identifiers)))
-      .filter(({ key }) => !inner.has(key));
+    const cited = () => followed.flatMap(({ identifiers }) => found.related(identifierKeys(identifiers)));
+    await checkRecords(cited(), sources, asking);
+    level = cited().filter(({ key }) => !inner.has(key));
     level = [...new Map(level.map((record) => [record.key, record])).values()];
     if (step + 1 < depth) for (const record of level) inner.set(record.key, record);
   }
@@ -165,7 +166,9 @@ function isNameless({ title, raw }: SourceReference): boolean {
 }
 
 /** Takes the reference lists that came with these records; sends no request. */
-export async function edgeLists(works: readonly SourceRecord[], { found, signal }: Asking): Promise<Edge> {
+export async function edgeLists(given: readonly SourceRecord[], { found, signal }: Asking): Promise<Edge> {
+  // They may have been corrected since.
+  const works = given.map((record) => found.records.get(record.key) ?? record);
   const references: SourceReference[] = [];
   const pending: PendingReference[] = [];
   for (const record of works.filter((each) => hasReferences([each]))) {

@@ -7,8 +7,10 @@ export class FoundWorks {
   readonly records = new Map<string, SourceRecord>();
   readonly #sourceOf = new Map<string, MetadataSource>();
   readonly #byKey = new Map<LookUpKey, Set<string>>();
+  readonly #corrected = new Set<string>();
 
   add(record: SourceRecord, source: MetadataSource, forKey?: LookUpKey): void {
+    if (this.#corrected.has(record.key)) return;
     this.records.set(record.key, record);
     this.#sourceOf.set(record.key, source);
     for (const key of [...recordKeys(record), ...(forKey === undefined ? [] : [forKey])]) {
@@ -16,6 +18,16 @@ export class FoundWorks {
       if (known === undefined) this.#byKey.set(key, new Set([record.key]));
       else known.add(record.key);
     }
+  }
+
+  /** Replaces a record for the rest of the run. Keys that it has lost no longer lead to it. */
+  correct(record: SourceRecord): void {
+    const kept = recordKeys(record);
+    for (const key of recordKeys(this.records.get(record.key)!)) {
+      if (!kept.includes(key)) this.#byKey.get(key)?.delete(record.key);
+    }
+    this.records.set(record.key, record);
+    this.#corrected.add(record.key);
   }
 
   /** Records with this key, or none. */

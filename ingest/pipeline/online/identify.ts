@@ -7,6 +7,7 @@ import { recordKeys } from '../../evidence.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { OnFound } from '../line-events.ts';
+import { checkRecords } from './check-records.ts';
 import { type FoundWorks, hasReferences } from './found-works.ts';
 import type { Stages } from './stages.ts';
 
@@ -38,6 +39,8 @@ export async function identify(
         ),
       ),
     );
+    // Before a wrong DOI is put to the other sources.
+    await checkRecords(found.related(groups.flat()), sources, { found, stages, signal }, Number.POSITIVE_INFINITY);
   };
   await askAll();
   // Again: what one source knows under an arXiv id, another knows under the DOI that it gives.

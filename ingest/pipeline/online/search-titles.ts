@@ -11,6 +11,8 @@ import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { recordCandidate } from '../resolve/candidates.ts';
 import { resolveMention } from '../resolve/resolve-mention.ts';
+import { yearOfArxiv } from './arxiv-year.ts';
+import { checkRecords } from './check-records.ts';
 import type { Asking } from './identify.ts';
 import { type Query, rounds } from './search-rounds.ts';
 
@@ -41,6 +43,8 @@ export async function searchTitles(
 ): Promise<TitleSearch> {
   const matched = new Map<PaperMention, SourceRecord>();
   const searched = new Map<string, SearchedItem>();
+  /** Preprints that may be reposts of a known paper, with their source: they count unless another source has an older work. */
+  const provisional = new Map<PaperMention, { record: SourceRecord; source: MetadataSource }>();
   const all = rounds(sources);
   // A mention is through when it is found, or when all rounds are.
   let steps = 0;
@@ -48,7 +52,8 @@ export async function searchTitles(
   for (const [at, { source, queryOf }] of all.entries()) {
     const asked = open.flatMap((one) => {
       if (matched.has(one.mention)) return [];
-      const query = queryOf(one.mention, searched.get(one.item.key)?.candidates ?? []);
+      const isSkipped = provisional.get(one.mention)?.source === source;
+      const query = isSkipped ? null : queryOf(one.mention, searched.get(one.item.key)?.candidates ?? []);
       if (query === null) through(1);
       return query === null ? [] : [{ ...one, query }];
     });
@@ -56,7 +61,13 @@ export async function searchTitles(
     const search = async ({ item, mention, query }: OpenMention & { readonly query: Query }) => {
       const found = await hitsOf(source, query, asking.signal);
       const { id, candidates } = found.length === 0 ? noMatch : await resolveMention(mention, item.kind, only(found));
-      const record = found.find(({ key }) => key === id);
+      const hit = found.find(({ key }) => key === id);
+      const former = provisional.get(mention);
+      const isProvisional = former === undefined && hit !== undefined && mayBeRepost(hit);
+      if (isProvisional) provisional.set(mention, { record: hit, source });
+      const keepsFormer = former !== undefined && hit !== undefined && !isOriginal(hit, former.record);
+      const chosen = keepsFormer ? former : { record: isProvisional ? undefined : hit, source };
+      const { record } = chosen;
       const before = searched.get(item.key) ?? { candidates: [], tries: [] };
       const tries = [...before.tries, { by: query.by, query: query.title, source: source.name }];
       if (record === undefined) {
@@ -66,7 +77,7 @@ export async function searchTitles(
       } else {
         matched.set(mention, record);
         asking.onFound?.(item, record);
-        asking.found.add(record, source);
+        asking.found.add(record, chosen.source);
         searched.set(item.key, { candidates: [], tries });
         through(all.length - at);
       }
@@ -75,8 +86,27 @@ export async function searchTitles(
     asking.signal?.throwIfAborted();
     for (const outcome of ended) if (outcome.status === 'rejected') throw outcome.reason;
   }
+  for (const { item, mention } of open) {
+    const { record, source } = provisional.get(mention) ?? {};
+    if (record === undefined || matched.has(mention)) continue;
+    matched.set(mention, record);
+    asking.found.add(record, source!);
+    searched.set(item.key, { candidates: [], tries: searched.get(item.key)!.tries });
+  }
+  await checkRecords([...matched.values()], sources, asking, Number.POSITIVE_INFINITY);
+  for (const [mention, { key }] of matched) matched.set(mention, asking.found.records.get(key)!);
   onProgress(open.length * all.length, open.length * all.length);
   return { matched, searched };
+}
+
+/** Anybody can post a famous paper on a preprint server and get a DOI for it. */
+function mayBeRepost({ type, identifiers, aliases = [] }: SourceRecord): boolean {
+  return type === 'article' && identifiers.arxiv === undefined && aliases.length === 0;
+}
+
+function isOriginal({ year, identifiers }: SourceRecord, preprint: SourceRecord): boolean {
+  const first = yearOfArxiv(identifiers.arxiv) ?? year;
+  return first !== null && preprint.year !== null && first < preprint.year - 1;
 }
 
 const noMatch = { id: null, candidates: [] };

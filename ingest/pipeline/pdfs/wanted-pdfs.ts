@@ -3,7 +3,7 @@ import { dirname, isAbsolute, resolve, sep } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { EntryLink, ReadingList } from '../../../graph/model/reading-list.ts';
-import { authorNames } from '../../evidence.ts';
+import { authorNames, type SourceRecord } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import { rawAddresses } from '../fetch/raw-address.ts';
 import type { ReadList } from '../list-input.ts';
@@ -52,10 +52,13 @@ export function countOffered(library: Library, list: ReadingList): number {
 
 /** @returns undefined when its PDF has been read */
 export function wantedPaper(library: Library, paper: StoredPaper, linked: readonly string[]): WantedPdf | undefined {
-  const records = library.papers.recordsOf(paper.id);
+  const records: readonly SourceRecord[] = library.papers.recordsOf(paper.id);
   if (records.some(({ file }) => file !== undefined)) return undefined;
   const { title, year, identifiers, notes } = paper;
-  const open = [...(notes?.read ?? []), ...records.flatMap(({ url }) => url ?? [])];
+  const named = [...records.flatMap(({ url }) => url ?? []), ...records.flatMap(({ copies = [] }) => copies)];
+  // A source's best place is often a landing page.
+  const isFile = (url: string): boolean => /pdf/i.test(url) || records.some(({ copies }) => copies?.includes(url));
+  const open = [...(notes?.read ?? []), ...named.filter(isFile), ...named];
   // A DOI leads to the publisher's page, never to the file.
   const places = placesOf(
     paper,

@@ -2,6 +2,7 @@
 import type { SourceRecord } from '../../evidence.ts';
 import { type OnIngestEvent, stageProgress } from '../../progress.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
+import { checkRecords } from '../online/check-records.ts';
 import { type Edge, edgeLists } from '../online/follow-references.ts';
 import type { Asking } from '../online/identify.ts';
 import { type CitedWork, citedWorks, recentWorks, sharedReferences, topicSize } from './gather-topic.ts';
@@ -67,6 +68,7 @@ export async function fetchTopic(
       .concat(recent)
       .flatMap(keysOf),
   );
+  await checkRecords(works, sources, asking, topicSize.checked);
   const keyPapers = keyPapersOf(hits, cited, recent).map(({ key }) => found.records.get(key)!);
   return { hits, cited, recent, keyPapers, edge: await edgeLists(works, asking) };
 }

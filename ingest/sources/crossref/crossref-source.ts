@@ -17,6 +17,7 @@ const fewKeys = 4;
 export class CrossrefSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi'],
+    registers: ['doi'],
     knowsNames: false,
     titleSearch: true,
     references: true,

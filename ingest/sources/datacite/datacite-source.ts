@@ -9,6 +9,7 @@ import { doiRecord, doiRecords, doisInBatch } from './requests.ts';
 export class DataCiteSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi', 'arxiv'],
+    registers: ['arxiv', 'doi'],
     knowsNames: false,
     titleSearch: false,
     references: true,

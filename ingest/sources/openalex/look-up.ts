@@ -55,7 +55,7 @@ function worksWithCopies(keys: readonly LookUpKey[]) {
   return worksWith('locations.landing_page_url', urls);
 }
 
-/** ACL and PMC ids are left out: records do not always show them, so a batch could not be mapped back. */
+/** ACL ids are left out: records do not always show them, so a batch could not be mapped back. */
 function groupByField(keys: readonly LookUpKey[]): LookUpKey[][] {
   const of = (schemes: RegExp) => keys.filter((key) => schemes.test(key) && fitsFilter(key));
   const dois = batches(of(/^(?:doi|arxiv):/), doisInBatch).flatMap((batch) =>

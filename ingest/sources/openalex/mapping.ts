@@ -45,7 +45,7 @@ const work = z.looseObject({
   authorships: list(z.looseObject({ author: record({ display_name: text, orcid: text }), raw_author_name: text })),
   primary_location: location,
   best_oa_location: location,
-  locations: list(z.looseObject({ id: text, landing_page_url: text })),
+  locations: list(z.looseObject({ id: text, landing_page_url: text, pdf_url: text, source: record({ type: text }) })),
   abstract_inverted_index: z.record(z.string(), z.array(z.number())).nullish().catch(null),
   referenced_works: listOrNothing(z.string()),
   referenced_works_count: number,
@@ -105,6 +105,7 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
       references === null || references.length === 0 ? null : (data.referenced_works_count ?? null),
     ...(data.is_retracted === true ? { retracted: true as const } : {}),
     ...citationCount(data.cited_by_count),
+    ...copiesOf(data),
     ...printOf(data),
     ...topicsOf(data),
   };
@@ -186,6 +187,14 @@ function abstractOf(index: Record<string, number[]> | null | undefined): string 
     for (const position of positions) if (position >= 0 && position < 100_000) words[position] = word;
   }
   return plainText(words.filter((word) => word !== undefined).join(' '));
+}
+
+/** Publishers often turn programs away, and repositories seldom do. */
+function copiesOf({ locations, best_oa_location: best }: Work): Pick<SourceRecord, 'copies'> {
+  const isRepository = ({ source }: Work['locations'][number]): number => Number(source?.type === 'repository');
+  const urls = locations.toSorted((a, b) => isRepository(b) - isRepository(a)).flatMap(({ pdf_url }) => pdf_url ?? []);
+  const copies = [...new Set(urls)].filter((url) => url !== best?.pdf_url);
+  return copies.length === 0 ? {} : { copies };
 }
 
 function printOf({ biblio, primary_location: place }: Work) {

@@ -16,7 +16,8 @@ const creditsPerPaper = 3;
 
 export class OpenAlexSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
-    identifiers: ['doi', 'arxiv', 'openalex', 'pmid', 'pmcid', 'acl', 'openreview'],
+    identifiers: ['doi', 'arxiv', 'openalex', 'pmid', 'acl', 'openreview'],
+    needsChecking: true,
     knowsNames: false,
     titleSearch: true,
     references: true,

@@ -41,7 +41,7 @@ const creditsAfterTopicSearch = 8;
 /** Without it, works of DataCite and of many repositories are left out. */
 const wholeCorpus = ['corpus', 'all'] as const;
 
-/** @param id like `W123`, `pmid:123` or `pmcid:PMC123` */
+/** @param id like `W123` or `pmid:123` */
 export function workById(id: string): ApiRequest {
   return single(id);
 }

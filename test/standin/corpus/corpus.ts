@@ -44,6 +44,8 @@ export interface Filing {
   readonly isOutsideCore?: true;
   /** OpenAlex has deleted it; reference lists still have its id. */
   readonly isDeleted?: true;
+  /** What OpenAlex says instead of the truth: another paper's title, or a repost's DOI and year. */
+  readonly misfiled?: Pick<Partial<Entry>, 'title' | 'authors' | 'year' | 'doi' | 'type' | 'venue'>;
   /** OpenAlex calls it a review. */
   readonly isReview?: true;
   /** A DOI that Crossref redirects to this paper, and leaves out of queries. */

@@ -68,7 +68,7 @@ function write(paper: StandinPaper, corpus: Corpus, holes: Holes): Record<string
     ...(holes.hit('crossrefAuthorsMissing', paper) ? {} : { author: authors.map(toAuthor) }),
     issued: { 'date-parts': [[dated ? year : null]] },
     'container-title': venue === null ? [] : [venue],
-    type: paper.type === 'article-journal' ? 'journal-article' : 'proceedings-article',
+    type: { 'article-journal': 'journal-article', article: 'posted-content' }[paper.type] ?? 'proceedings-article',
     ...(abstract === null ? {} : { abstract: `<jats:title>Abstract</jats:title><jats:p>${abstract}</jats:p>` }),
     ...(paper.retracted ? { 'updated-by': [{ type: 'retraction' }] } : {}),
     ...relationOf(paper, corpus),

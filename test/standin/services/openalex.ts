@@ -85,16 +85,20 @@ export function openalexService({
 class Works {
   readonly #corpus: Corpus;
   readonly #holes: Holes;
+  /** By the wrong DOI. */
+  readonly #misfiled: ReadonlyMap<string | undefined, StandinPaper>;
 
   constructor(corpus: Corpus, holes: Holes) {
     this.#corpus = corpus;
     this.#holes = holes;
+    this.#misfiled = new Map(corpus.papers.map((paper) => [paper.filing.misfiled?.doi, paper]));
   }
 
-  /** By W id, `pmid:` or `pmcid:`, or by the one DOI under which the work is filed. */
+  /** By W id, `pmid:`, or by the one DOI under which the work is filed. */
   find(id: string): StandinPaper | undefined {
-    const filed = this.#corpus.find(/^pmc?id:/.test(id) ? id : `mergedId:${id}`);
-    if (filed !== undefined) return filed;
+    const filed = this.#corpus.find(id.startsWith('pmid:') ? id : `mergedId:${id}`);
+    const misfiled = this.#misfiled.get(id);
+    if ((filed ?? misfiled) !== undefined) return filed ?? misfiled;
     const arxiv = /^10\.48550\/arxiv\.(.+)$/i.exec(id)?.[1];
     const paper = this.#corpus.find(id) ?? this.#corpus.find(id.toLowerCase()) ?? this.#corpus.find(arxiv ?? '');
     if (paper === undefined || !this.#has(paper)) return undefined;
@@ -117,7 +121,7 @@ class Works {
   }
 
   write(paper: StandinPaper): Record<string, unknown> {
-    const { ids, title, year, authors, venue, type, abstract, filing } = paper;
+    const { ids, title, year, authors, venue, type, abstract, filing } = { ...paper, ...paper.filing.misfiled };
     const doi = this.#doi(paper);
     const references = this.#references(paper);
     const links = {
@@ -140,7 +144,7 @@ class Works {
         pmid: filing.pmid && `https://pubmed.ncbi.nlm.nih.gov/${filing.pmid}`,
       },
       authorships: authors.map((name) => ({ author: { display_name: name, orcid: null }, raw_author_name: name })),
-      primary_location: ids.doi === null && copies.length > 0 ? copies[0] : published,
+      primary_location: (filing.misfiled?.doi ?? ids.doi) === null && copies.length > 0 ? copies[0] : published,
       best_oa_location: copies[0] ?? null,
       locations: [
         published,
@@ -197,7 +201,8 @@ class Works {
   }
 
   #doi(paper: StandinPaper): string | null {
-    if (paper.ids.doi !== null) return paper.ids.doi;
+    const doi = paper.filing.misfiled?.doi ?? paper.ids.doi;
+    if (doi !== null) return doi;
     return this.#holes.hit('openalexArxivDoiUnknown', paper) ? null : dataciteDoi(paper);
   }
 

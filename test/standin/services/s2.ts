@@ -64,6 +64,8 @@ export function s2Service({ corpus, key, holes, crowding }: ServiceSetting): Ser
 
   function citing(paper: StandinPaper, write: (paper: StandinPaper) => unknown): unknown[] {
     const known = corpus.citations(paper).filter((one) => !holes.hit('s2Unknown', one) && !holes.hit('s2Elided', one));
+    // The newest first.
+    known.sort((a, b) => (b.year ?? 0) - (a.year ?? 0));
     return known.map((one) => ({
       contexts: one.references.find(({ cited }) => cited === paper.index)?.contexts ?? [],
       citingPaper: write(one),

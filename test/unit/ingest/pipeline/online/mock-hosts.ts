@@ -1,5 +1,6 @@
 /** Mock hosts over a few papers, and a home into which lists are ingested from them. Both end with the test. */
 import { onTestFinished } from 'vitest';
+import { checkList } from '../../../../../ingest/pipeline/check/check-list.ts';
 import { buildCorpus, type Entry } from '../../../../standin/corpus/corpus.ts';
 import { type StandinOptions, startStandin } from '../../../../standin/start-standin.ts';
 import { HurriedClock } from '../../sources/http/hurried-clock.ts';
@@ -19,11 +20,23 @@ export async function mockHosts(entries: readonly Entry[], options: Partial<Stan
     const open = { names, refresh, onWarning: (text) => warnings.push(text) };
     const report = await runIngest({ home, store, list, clock, urls: mock.urls, ...setting }, open);
     const papers = store.library.lists.find(report.lists[0].id).entries.map((entry) => entry.papers[0]);
-    return { ...report.online, papers, warnings, log: mock.log.slice(before), seconds: (clock.now() - started) / 1000 };
+    const said = { corrections: report.corrections, listWarnings: report.lists[0].warnings };
+    return {
+      ...report.online,
+      ...said,
+      papers,
+      warnings,
+      log: mock.log.slice(before),
+      seconds: (clock.now() - started) / 1000,
+    };
   }
 
   return {
     ingest,
+    check: async () => {
+      const [{ id }] = store.library.lists.all();
+      return (await checkList(store, { list: id, sources: [], links: null })).findings;
+    },
     paper: async (id) => (await store.graph.papers([id])).get(id),
     references: async (id) => (await store.graph.neighbours(id, 'references', { limit: 99 })).items,
   };
