@@ -198,7 +198,7 @@ export default {
       '^web/layouts/',
       '.',
       'Positions in, positions out: no view, no state, no package.',
-      '^web/layouts/|^graph/layout/stemma-rows\\.ts$|^graph/model/',
+      '^web/layouts/|^graph/layout/|^graph/model/',
     ),
     border(
       'state-knows-no-view',
@@ -229,11 +229,11 @@ export default {
       name: 'page-takes-types-only',
       severity: 'error',
       comment:
-        'A browser gets no code of the server; of the graph, the pure model, the layout of rows, and what fills a file for others.',
+        'A browser gets no code of the server; of the graph, the pure model, the layouts of trees, and what fills a file for others.',
       from: { path: '^web/' },
       to: {
         path: '^(graph|server)/',
-        pathNot: '^graph/layout/stemma-rows\\.ts$|^graph/model/|^graph/export/html-file\\.ts$',
+        pathNot: '^graph/layout/|^graph/model/|^graph/export/html-file\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     },

@@ -33,7 +33,9 @@ export async function startCommand(
     const report = ran ?? copied?.report ?? null;
     if (report !== null) {
       const told = online === null ? [] : describeOnline(report.online, online).map((line) => `${line}\n`);
-      process.stderr.write(`${told.join('')}${describeReport(report)}`);
+      // Lines of the demo that name no known paper are no news to a newcomer; the page and `review` have them.
+      const lists = list === undefined ? report.lists.map((each) => ({ ...each, needsYou: [] })) : report.lists;
+      process.stderr.write(`${told.join('')}${describeReport({ ...report, lists })}`);
     }
   } catch (error) {
     await closeStores(stores);

@@ -16,10 +16,10 @@ import {
   type Subject,
   treeCount,
 } from '../../graph/index.ts';
-import { opensWithThemes } from '../../graph/layout/picture-labels.ts';
+import { haveShortNames, opensWithThemes, starsTell } from '../../graph/layout/picture-labels.ts';
 import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
-import { summaryInWords } from '../../graph/model/summary.ts';
+import { modelNote, summaryInList, summaryInWords } from '../../graph/model/summary.ts';
 import { comparisonInWords } from './answers/compare.ts';
 import { mostCitedInWords } from './answers/most-cited.ts';
 import { withOpening } from './answers/opening.ts';
@@ -33,7 +33,7 @@ import { topicsInWords } from './answers/topics.ts';
 import { type AnyAnswer, completenessNote, largeTopicNote, notFetchedNote } from './completeness-note.ts';
 import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
 import { drawThemes } from './themes-text.ts';
-import { drawTree } from './tree-text.ts';
+import { drawOutline, drawTree } from './tree-text.ts';
 
 const shownPapersOfAuthor = 5;
 /** Papers that stand for a topic or system. */
@@ -57,6 +57,19 @@ export interface View {
   readonly all?: boolean;
 }
 
+/** Rows have no room for titles, so a small tree without short names is an outline. */
+function treeInWords(answer: StemmaAnswer, view: View): string {
+  const { columns = usualColumns, all = false, layout } = view;
+  if (showsThemes(answer, view)) return drawThemes(answer, columns, all);
+  const isDense = layout === 'dense' || haveShortNames(answer.papers.map(({ paper }) => paper));
+  return isDense ? drawTree(answer, columns) : drawOutline(answer);
+}
+
+function withSystems({ systems = [] }: Pick<Lineage, 'systems'>, text: string): string {
+  if (systems.length === 0) return text;
+  return `${text}\n\nSystems built on it:\n${aligned(systems.map(({ name, year, what }) => [`${year ?? '    '}  ${name}`, what]))}`.trimStart();
+}
+
 function showsThemes({ papers, themes }: StemmaAnswer, { layout }: Pick<View, 'layout'>): boolean {
   if (layout !== undefined) return layout === 'themes' && themes.length > 0;
   return opensWithThemes(
@@ -69,11 +82,8 @@ type Texts<T> = { readonly [N in keyof T]: (answer: T[N], view: View) => string 
 
 /** For the questions of the catalog. */
 export const namedTexts: Texts<QuestionAnswers> = {
-  lineage: lineageInWords,
-  tree: (answer, view) => {
-    const { columns = usualColumns, all = false } = view;
-    return showsThemes(answer, view) ? drawThemes(answer, columns, all) : drawTree(answer, columns);
-  },
+  lineage: (answer, view) => withSystems(answer, lineageInWords(answer, view)),
+  tree: (answer, view) => withSystems(answer, treeInWords(answer, view)),
   prerequisites: (answer, { evidence = false }) => prerequisitesInWords(answer, evidence),
   plan: planInWords,
   'most-cited': mostCitedInWords,
@@ -90,8 +100,8 @@ export const namedTexts: Texts<QuestionAnswers> = {
 /** For the questions of the grammar. */
 const askedTexts: Texts<Answers> = {
   ...namedTexts,
-  descendants: lineageInWords,
-  ancestors: lineageInWords,
+  descendants: namedTexts.lineage,
+  ancestors: namedTexts.lineage,
   subjects: topicsInWords,
   paper: (answer, { limit, list }) => {
     if ('system' in answer) return systemInWords(answer);
@@ -115,6 +125,13 @@ export function answerNotes(
   toSeeMore = (papers: number) => `"top ${papers}" shows more`,
 ): string | null {
   const notes: string[] = [];
+  if (
+    ('reachedByDepth' in answer || 'inPassing' in answer) &&
+    answer.query.about !== undefined &&
+    answer.papers.length === 0
+  ) {
+    return `None of its ${answer.query.direction} is about "${answer.query.about}". Try fewer words, or a greater depth.`;
+  }
   if ('reachedByDepth' in answer) {
     const { papers, truncated } = answer;
     const [shown, total] = [Math.min(papers.length, limit), truncated?.total ?? papers.length];
@@ -123,12 +140,13 @@ export function answerNotes(
       notes.push('The family tree has fewer: it leaves out citations in passing.');
   }
   if ('inPassing' in answer) {
+    const shown = [...answer.roots, ...answer.papers];
     const root = answer.roots.length === 1 ? `${describePaper(answer.roots[0]!.paper)}: ` : '';
     notes.push(`${root}${treeCount(answer)}.`);
     if (answer.inPassing > 0) notes.push('--passing shows them.');
     if (showsThemes(answer, view)) {
       if (view.all !== true) notes.push('--all lists every one; --dense draws them as one tree.');
-    } else if ([...answer.roots, ...answer.papers].some(({ listed }) => listed)) notes.push('★: on a reading list.');
+    } else if (shown.some(({ listed }) => listed) && starsTell(shown)) notes.push('★: on a reading list.');
   }
   const cut = of === undefined ? null : largeTopicNote(of);
   if (cut !== null) notes.push(cut);
@@ -182,11 +200,11 @@ function authorsInWords({ items }: AuthorsAnswer): string {
 }
 
 function papersInWords(papers: readonly Paper[], limit = usualPapers, list = inColumns): string {
-  return list(
-    papers
-      .slice(0, limit)
-      .map((paper) => [paper, summaryInWords(paper) ?? `cited by ${counted(paper.counts.citations, 'paper')} here`]),
+  const shown = papers.slice(0, limit);
+  const rows = list(
+    shown.map((paper) => [paper, summaryInList(paper) ?? `cited by ${counted(paper.counts.citations, 'paper')} here`]),
   );
+  return [rows, ...modelNote(shown)].join('\n\n');
 }
 
 function paperInWords(paper: PaperDetails): string {

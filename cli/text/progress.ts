@@ -14,7 +14,7 @@ const labels: Readonly<Record<IngestStage, string>> = {
   'fetch-pdfs': 'Fetching PDFs',
   read: 'Reading lists',
   resolve: 'Finding papers',
-  'look-up': 'Asking sources',
+  'look-up': 'Looking up records',
   search: 'Searching titles',
   expand: 'Following references',
   citations: 'Finding citing works',

@@ -2,7 +2,9 @@
  * A family tree as text: in rows with the years from left to right where the terminal is wide enough, else as an outline.
  * Rows are placed by the same function that places them on the page, with widths in characters.
  */
-import { labelsOf, type Paper, type StemmaAnswer, shorten } from '../../graph/index.ts';
+
+import { type Paper, type StemmaAnswer, shorten } from '../../graph/index.ts';
+import { pictureLabel, starsTell } from '../../graph/layout/picture-labels.ts';
 import {
   branchRanks,
   type PlacedPaper,
@@ -35,11 +37,11 @@ function placeRows(answer: StemmaAnswer): StemmaRows | null {
 
 /** As on the page, with the mark before: a cross if it is retracted, a star if it is listed. */
 function labelsIn(shown: readonly { readonly paper: Paper; readonly listed: boolean }[]): ReadonlyMap<string, string> {
-  const labels = labelsOf(shown.map(({ paper }) => paper));
+  const hasStars = starsTell(shown);
   return new Map(
-    shown.map(({ paper: { id, retracted }, listed }) => [
-      id,
-      `${retracted ? '✕' : listed ? '★' : '●'} ${labels.get(id)}`,
+    shown.map(({ paper, listed }) => [
+      paper.id,
+      `${paper.retracted ? '✕' : listed && hasStars ? '★' : '●'} ${pictureLabel(paper)}`,
     ]),
   );
 }
@@ -116,19 +118,20 @@ export function drawOutline(answer: StemmaAnswer): string {
   for (const each of papers) children.set(each.parent, [...(children.get(each.parent) ?? []), each]);
   for (const group of children.values())
     group.sort((a, b) => ranks.get(b.paper.id)! - ranks.get(a.paper.id)! || byYear(a, b));
+  const hasStars = starsTell([...roots, ...papers]);
   const lines: string[] = [];
   const walk = (id: string | null, indent: string) => {
     const group = children.get(id) ?? [];
     group.forEach(({ paper, hidden, listed }, at) => {
       const isLast = at === group.length - 1;
       lines.push(
-        `${indent}${isLast ? '└─ ' : '├─ '}${outlineLabel(paper, listed)}${hidden > 0 ? `  (${hidden} more)` : ''}`,
+        `${indent}${isLast ? '└─ ' : '├─ '}${outlineLabel(paper, listed && hasStars)}${hidden > 0 ? `  (${hidden} more)` : ''}`,
       );
       walk(paper.id, `${indent}${isLast ? '   ' : '│  '}`);
     });
   };
   for (const { paper, hidden, listed } of roots) {
-    lines.push(`${outlineLabel(paper, listed)}${hidden > 0 ? `  (${hidden} more)` : ''}`);
+    lines.push(`${outlineLabel(paper, listed && hasStars)}${hidden > 0 ? `  (${hidden} more)` : ''}`);
     walk(paper.id, '');
   }
   if (children.has(null)) {

@@ -9,8 +9,14 @@ const query = z.strictObject({
   depth: z.union([z.int(), z.literal('all')]).describe('Steps from the nearest root'),
   from: z.int().exactOptional().describe('First year shown; the walk goes on beyond it'),
   to: z.int().exactOptional().describe('Last year shown'),
+  about: z.string().exactOptional().describe('Only papers about these words are shown'),
   limit: z.int(),
 });
+
+const systems = z
+  .array(z.strictObject({ id: z.string(), name: z.string(), year: z.int().nullable(), what: z.string() }))
+  .exactOptional()
+  .describe('With `about`: the systems built on the roots that fit the words');
 
 const truncated = z
   .strictObject({ shown: z.int(), total: z.int(), rule: z.string().describe('What the limit kept') })
@@ -33,6 +39,7 @@ export const lineage = z
         }),
       )
       .describe('By depth, then year (none last), then id; never a root'),
+    systems,
     citations: z.array(citation).describe('All between roots and papers shown'),
     truncated,
     completeness,
@@ -80,6 +87,7 @@ export const stemma = z
         }),
       )
       .describe('By depth, then year (none last), then id'),
+    systems,
     themes: z
       .array(theme)
       .describe('Its lines of work, the weightiest first; none in a small tree. A paper is in one at most'),

@@ -28,6 +28,14 @@ export const years = {
   to: wholeNumber(0, 9999).exactOptional().describe('Last year shown; does not stop the walk'),
 };
 
+export const aboutWords = z
+  .string()
+  .trim()
+  .min(1)
+  .max(200)
+  .exactOptional()
+  .describe('Only papers about these words, or by this author; does not stop the walk');
+
 /** Papers that a request may name for a plan. */
 export const maxIncluded = 50;
 

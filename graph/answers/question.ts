@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
 import { workType } from './most-cited.ts';
-import { maxIncluded, paperLimit, steps, studyTime, years } from './parameters.ts';
+import { aboutWords, maxIncluded, paperLimit, steps, studyTime, years } from './parameters.ts';
 import { type Subject, subject } from './study.ts';
 
 /** What narrows the papers of an answer. */
@@ -22,6 +22,7 @@ export const question = z
       ask: z.enum(['descendants', 'ancestors', 'similar', 'systems', 'prerequisites', 'authors']),
       of: subject,
       depth: steps.exactOptional().describe('Steps from the subject, for ancestors and descendants'),
+      about: aboutWords.describe('Only papers about these words, for ancestors and descendants'),
       ...narrowing,
     }),
     z.strictObject({

@@ -15,7 +15,16 @@ import {
 import { clusters } from '../answers/clusters.ts';
 import { authors, comparison, systems } from '../answers/comparison.ts';
 import { lineage, stemma } from '../answers/lineage.ts';
-import { maxIncluded, paperIds, steps, studyTime, subjectName, wholeNumber, years } from '../answers/parameters.ts';
+import {
+  aboutWords,
+  maxIncluded,
+  paperIds,
+  steps,
+  studyTime,
+  subjectName,
+  wholeNumber,
+  years,
+} from '../answers/parameters.ts';
 import { mainPath, paths } from '../answers/paths.ts';
 import { prerequisites, similar } from '../answers/reading.ts';
 import { story } from '../answers/story.ts';
@@ -42,6 +51,7 @@ const walk = {
     .default(lineageDefaults.depth)
     .describe('Citations to follow, or "all"'),
   ...years,
+  about: aboutWords,
 };
 
 function sayWalk({ direction, depth, ...rest }: { direction: LineageDirection; depth: number | 'all' }, of: Subject) {
@@ -76,7 +86,7 @@ const definitions = {
       engine.stemma({ ...query, ids: (await subject(of)).papers }, signal),
     say: sayWalk,
     http: '/api/tree?of=Paxos',
-    command: { arguments: ['of'], examples: ['Paxos --depth 1', 'Raft --up'] },
+    command: { arguments: ['of'], examples: ['Paxos --depth 1', 'Raft --up', 'Dynamo --about "key-value stores"'] },
   }),
   prerequisites: defineQuestion({
     summary: 'What to read before a paper or topic, best first, and why',

@@ -83,13 +83,13 @@ export interface Engine {
   search(query: string, limit: number): Promise<readonly Paper[]>;
   neighbours(id: string, direction: NeighbourDirection, options: NeighboursQuery): Promise<Page<Neighbour>>;
   lineage(
-    query: Pick<AskedLineage, 'ids' | 'direction' | 'from' | 'to' | 'only'> &
+    query: Pick<AskedLineage, 'ids' | 'direction' | 'from' | 'to' | 'about' | 'only'> &
       Partial<Pick<LineageQuery, 'depth' | 'limit'>>,
     signal?: AbortSignal,
   ): Promise<Lineage>;
   /** The family tree of an answer. */
   stemma(
-    query: Pick<StemmaQuery, 'ids' | 'direction' | 'from' | 'to'> &
+    query: Pick<StemmaQuery, 'ids' | 'direction' | 'from' | 'to' | 'about'> &
       Partial<Pick<StemmaQuery, 'depth' | 'limit' | 'open' | 'passing'>>,
     signal?: AbortSignal,
   ): Promise<StemmaAnswer>;

@@ -110,13 +110,17 @@ export function openEngine({
     neighbours: (id, direction, options) => neighboursOf(store, id, direction, options),
     lineage: async (query, signal) => {
       const whole = checkedLineageQuery({ ...lineageDefaults, ...query });
-      return holder.consistently(walkNeed(store, whole), (loaded) => lineageOf(store, loaded, whole), signal);
+      return holder.consistently(
+        walkNeed(store, whole),
+        (loaded) => lineageOf(store, loaded, whole, () => systemsIn(loaded)),
+        signal,
+      );
     },
     stemma: async ({ open = [], passing = false, ...query }, signal) => {
       const whole = checkedLineageQuery({ ...stemmaDefaults, ...query });
       return holder.consistently(
         walkNeed(store, whole),
-        (loaded) => stemmaOf(store, loaded, { ...whole, open, passing }),
+        (loaded) => stemmaOf(store, loaded, { ...whole, open, passing }, () => systemsIn(loaded)),
         signal,
       );
     },

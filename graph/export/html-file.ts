@@ -31,6 +31,13 @@ export interface FilePicture {
     /** A system that people run. */
     readonly isSystem?: true;
   }[];
+  /** Only of a tree that is drawn by themes. `papers` are ids, the best first. */
+  readonly themes?: readonly {
+    readonly name: string;
+    readonly papers: readonly string[];
+    readonly isOpen: boolean;
+    readonly isMinor: boolean;
+  }[];
   /** How much the citing paper of each citation builds on the cited one; 0 where it is not known. */
   readonly strengths: readonly number[];
 }

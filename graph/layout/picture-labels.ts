@@ -21,8 +21,26 @@ export function pictureTitle(paper: Labeled): string {
   return title;
 }
 
+/** Whether labels alone say what the papers are about. */
+export function haveShortNames(papers: readonly Labeled[]): boolean {
+  return 2 * papers.filter(({ shortName }) => shortName !== undefined).length > papers.length;
+}
+
 /** Whether a tree opens with its themes. Where most papers have short names, the dense tree says as much in less room. */
 export function opensWithThemes(papers: readonly Labeled[], themes: readonly unknown[]): boolean {
-  const named = papers.filter(({ shortName }) => shortName !== undefined);
-  return themes.length > 0 && 2 * named.length <= papers.length;
+  return themes.length > 0 && !haveShortNames(papers);
+}
+
+/** Whether to star the papers of reading lists. After an export was added, nearly every paper with a record is on one. */
+export function starsTell(
+  papers: readonly { readonly paper: { readonly status: string }; readonly listed?: boolean | undefined }[],
+): boolean {
+  const listed = papers.filter((each) => each.listed === true).length;
+  const others = papers.filter((each) => each.listed !== true && each.paper.status !== 'stub').length;
+  return listed < 5 || 9 * others > listed;
+}
+
+/** The label of each paper, by id. */
+export function pictureLabels(papers: readonly Labeled[]): ReadonlyMap<string, string> {
+  return new Map(papers.map((paper) => [paper.id, pictureLabel(paper)]));
 }

@@ -30,6 +30,16 @@ export function summaryInWords({ adds, addsSource }: ReturnType<typeof summaryOf
   return adds === undefined || addsSource === undefined ? adds : `${adds} (${summaryOrigins[addsSource]})`;
 }
 
+/** The same for one of several papers: `modelNote` marks the model-written sentences of an answer once. */
+export function summaryInList(paper: ReturnType<typeof summaryOf>): string | undefined {
+  return paper.addsSource === 'model' ? paper.adds : summaryInWords(paper);
+}
+
+/** One line if a model wrote the sentence of any of the papers, else none. */
+export function modelNote(papers: readonly ReturnType<typeof summaryOf>[]): string[] {
+  return papers.some(({ addsSource }) => addsSource === 'model') ? [`Summaries are ${summaryOrigins.model}.`] : [];
+}
+
 const maxAbstractLength = 4_000;
 const sentenceEnd = /(?<=[.!?])(?<!\b(?:al|e\.g|i\.e|vs|cf|Fig|spp?|[A-Z])\.)\s+(?=[\p{Lu}"“])/u;
 const heading =

@@ -15,6 +15,8 @@ export interface Rule {
   /** The subject of a pattern without a name: "AP" and "CP" are words of the CAP theorem. */
   readonly of?: string;
   readonly isLoose?: true;
+  /** See `Reading`. */
+  readonly isInfluence?: true;
   /** What the name must look like. */
   readonly shape?: RegExp;
 }
@@ -99,11 +101,17 @@ export const grammar: readonly Rule[] = [
     'what|which|who|things|aux|that+ connects|path OF and|to|with AND',
     'how aux* OF and|with AND connects|path',
     'how|what|aux|that* aux OF connects and|to|with? AND',
-    'Q* influence of OF of AND',
-    'what? influence aux OF aux* of AND',
-    'OF possessive influence of AND',
-    'how|aux|that|where* OF aux* influences|usedBy|citedBy AND',
   ]),
+  ...rules(
+    'path',
+    [
+      'Q* influence of OF of AND',
+      'what? influence aux OF aux* of AND',
+      'OF possessive influence of AND',
+      'how|aux|that|where* OF aux* influences|usedBy|citedBy AND',
+    ],
+    { isInfluence: true },
+  ),
   ...rules('path', ['how|aux|that|where* AND aux* buildsOn|uses|cites OF']),
 
   // What to read before something, and plans.

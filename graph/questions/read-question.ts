@@ -50,6 +50,7 @@ function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
           ask: personalAsk(rule.ask, qualifiers),
           ...(of === undefined ? {} : { of }),
           ...(and === undefined ? {} : { and }),
+          ...(rule.isInfluence && { isInfluence: rule.isInfluence }),
           ...(rule.kinds === undefined ? {} : { kinds: rule.kinds }),
           ...(rule.isLoose && { isLoose: true }),
           qualifiers: { ...rule.implies, ...(by === undefined ? {} : { by }), ...qualifiers },

@@ -32,6 +32,8 @@ export interface Reading {
   readonly kinds?: readonly SubjectKind[];
   /** The pattern fits almost any words, so topics that follow from words alone do not count. */
   readonly isLoose?: true;
+  /** It asks for the influence of `of` on `and`. On a topic, that is no path but the descendants that are about it. */
+  readonly isInfluence?: true;
   /** The text is a name and nothing else. */
   readonly bare?: true;
   readonly qualifiers: Qualifiers;

@@ -50,7 +50,10 @@ export async function questionsOf(reading: Reading, lookup: Lookup, names: Names
   return variants.flatMap((more) =>
     subjects.flatMap((subject) =>
       others.flatMap((and): Weighed[] => {
-        const question = buildQuestion(ask, subject, and, more);
+        const isOnTopic = reading.isInfluence && and?.subject.kind === 'topic' && subject.subject.system === undefined;
+        const question: Question | null = isOnTopic
+          ? { ask: 'descendants', of: subject.subject, about: and.subject.text }
+          : buildQuestion(ask, subject, and, more);
         return question === null ? [] : [{ question, weight: subject.weight + (and?.weight ?? 0) }];
       }),
     ),

@@ -28,6 +28,12 @@ export function sayQuestion(question: Question): string {
     case 'paper':
       return `${aboutPapers(question.of)}${narrowing(question)}?`;
     default:
+      if (question.about !== undefined && (question.ask === 'descendants' || question.ask === 'ancestors')) {
+        const [of, about] = [name(question.of), nameOrQuote(question.about)];
+        const asked =
+          question.ask === 'descendants' ? `How did ${of} influence ${about}` : `What does ${of} build on in ${about}`;
+        return `${asked}${narrowing(question)}?`;
+      }
       return `${beginnings[question.ask](name(question.of))}${narrowing(question)}?`;
   }
 }

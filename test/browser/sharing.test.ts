@@ -2,20 +2,8 @@
 /// <reference lib="dom" />
 import { readFileSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import type { Page } from '@playwright/test';
 import { runCli } from '../support/run-cli.ts';
-import { expect, open, paxos, picture, test, violations } from './support.ts';
-
-async function saved(page: Page, way: string): Promise<string> {
-  await page.getByText('Share', { exact: true }).click();
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: way }).click(),
-  ]);
-  const path = test.info().outputPath(download.suggestedFilename());
-  await download.saveAs(path);
-  return path;
-}
+import { expect, open, paxos, picture, saved, test, violations } from './support.ts';
 
 test.describe.configure({ timeout: 180_000 });
 

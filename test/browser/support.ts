@@ -84,4 +84,16 @@ export async function picture(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: `test-results/pictures/${name}.png` });
 }
 
+/** Saves what is shown in one of the ways that Share offers, and returns the file's path. */
+export async function saved(page: Page, way: string): Promise<string> {
+  await page.getByText('Share', { exact: true }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: way }).click(),
+  ]);
+  const path = test.info().outputPath(download.suggestedFilename());
+  await download.saveAs(path);
+  return path;
+}
+
 export { expect };

@@ -66,6 +66,7 @@ export type Answered = SaidQuestion & { readonly answer: ServerAnswered['answer'
 
 export interface StemmaQuestion {
   readonly ids: readonly string[];
+  readonly about?: string;
   readonly direction: 'ancestors' | 'descendants';
   readonly depth: number | 'all';
   readonly from: number | null;
@@ -235,7 +236,17 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
   };
 }
 
-function stemmaParameters({ ids, direction, depth, from, to, limit, open, passing }: StemmaQuestion): Parameters {
+function stemmaParameters({
+  ids,
+  direction,
+  depth,
+  from,
+  to,
+  limit,
+  open,
+  passing,
+  about,
+}: StemmaQuestion): Parameters {
   return [
     ...ids.map((id) => ['id', id] as const),
     ['direction', direction],
@@ -244,6 +255,7 @@ function stemmaParameters({ ids, direction, depth, from, to, limit, open, passin
     ['to', to],
     ['limit', limit],
     ['passing', passing ? 'true' : null],
+    ['about', about ?? null],
     ...open.map((id) => ['open', id] as const),
   ];
 }

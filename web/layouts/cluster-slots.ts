@@ -10,3 +10,8 @@ export function clusterSlots(clusters: readonly { readonly number: number }[]): 
 export function slotColor(slot: number | undefined): string {
   return slot === undefined ? '--other' : `--cluster-${slot}`;
 }
+
+/** The slot of the theme at a place in a tree's list; papers that are in no theme have none. */
+export function themeSlot({ isMinor }: { readonly isMinor: boolean }, at: number): number | null {
+  return isMinor ? null : at % slotCount;
+}

@@ -4,8 +4,8 @@
  * their root, so that they cannot be taken for papers that build on it.
  */
 import { branchRanks } from '../../graph/layout/stemma-rows.ts';
-import type { PlacedLine, PlacedNode, Scene } from './scene.ts';
-import { type StemmaInput, stemmaRadius } from './stemma-layout.ts';
+import type { PlacedNode, Scene } from './scene.ts';
+import { linesOf, type StemmaInput, stemmaRadius } from './stemma-layout.ts';
 
 export interface OutlineOptions {
   readonly width: number;
@@ -30,14 +30,9 @@ export function outlineLayout(papers: readonly StemmaInput[], options: OutlineOp
       labelSide: 'right',
     }),
   );
-  const placed = new Set(nodes.map(({ id }) => id));
   return {
     nodes,
-    lines: papers.flatMap(({ id, parent, side }): PlacedLine[] => {
-      if (parent === null || !placed.has(parent)) return [];
-      const [citing, cited] = side === 'newer' ? [id, parent] : [parent, id];
-      return [{ citing, cited, kind: 'branch', parent }];
-    }),
+    lines: linesOf(papers, new Map(nodes.map((node) => [node.id, node]))),
     years: [],
     lanes: [],
     undated: [],
@@ -62,8 +57,8 @@ function withOlderAbove(rows: readonly Row[]): readonly Row[] {
   return trees.flat();
 }
 
-/** Each paper comes before all that hang from it. */
-function inOutlineOrder(papers: readonly StemmaInput[]): Row[] {
+/** Each paper comes before all that hang from it. @param by the order of siblings */
+export function inOutlineOrder(papers: readonly StemmaInput[], by: 'weight' | 'year' = 'weight'): Row[] {
   const ids = new Set(papers.map(({ id }) => id));
   const children = new Map<string | null, StemmaInput[]>();
   for (const paper of papers) {
@@ -74,7 +69,7 @@ function inOutlineOrder(papers: readonly StemmaInput[]): Row[] {
   }
   const ranks = branchRanks(papers);
   const byPlace = (a: StemmaInput, b: StemmaInput) =>
-    sideRank[a.side] - sideRank[b.side] || ranks.get(b.id)! - ranks.get(a.id)! || byYear(a, b);
+    sideRank[a.side] - sideRank[b.side] || (by === 'weight' ? ranks.get(b.id)! - ranks.get(a.id)! : 0) || byYear(a, b);
   const tops = children.get(null) ?? [];
   const order: Row[] = [];
   const waiting = [...tops]

@@ -65,8 +65,8 @@ interface Sizes {
   readonly greatestStep: number;
 }
 const wide: Sizes = {
-  ...{ axis: 26, title: 30, leastRow: 42, greatestRow: 66, radius: 11, basisRadius: 6.5 },
-  ...{ margin: 20, greatestStep: 92 },
+  ...{ axis: 26, title: 30, leastRow: 42, greatestRow: 84, radius: 11, basisRadius: 6.5 },
+  ...{ margin: 20, greatestStep: 180 },
 };
 const narrow: Sizes = {
   ...{ axis: 22, title: 0, leastRow: 23, greatestRow: 23, radius: 9, basisRadius: 5 },

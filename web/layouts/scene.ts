@@ -27,10 +27,12 @@ export interface YearMark {
 }
 
 export interface Lane {
-  /** Number of the cluster; null: papers of no or of a small cluster. */
+  /** Number of the cluster or theme; null: papers of no or of a small cluster. */
   readonly cluster: number | null;
   readonly top: number;
   readonly bottom: number;
+  /** Of a theme: its papers that are not drawn. */
+  readonly hidden?: number;
 }
 
 export interface Scene {
@@ -51,6 +53,10 @@ export type PictureKind = 'field' | 'network' | 'stemma' | 'outline';
 /** A tree has room for every label and is read like a page; other pictures are zoomed. */
 export function isTree(kind: PictureKind): boolean {
   return kind === 'stemma' || kind === 'outline';
+}
+
+export function isThemed({ kind, scene }: { readonly kind: PictureKind; readonly scene: Scene }): boolean {
+  return isTree(kind) && scene.lanes.length > 0;
 }
 
 export interface StageSize {

@@ -99,7 +99,7 @@ function roomFor({ height, marginTop }: StemmaOptions): number {
   return height - marginTop - marginBottom;
 }
 
-function linesOf(papers: readonly StemmaInput[], placed: ReadonlyMap<string, PlacedNode>): PlacedLine[] {
+export function linesOf(papers: readonly StemmaInput[], placed: ReadonlyMap<string, PlacedNode>): PlacedLine[] {
   return papers.flatMap(({ id, parent, side }): PlacedLine[] => {
     if (parent === null || !placed.has(id) || !placed.has(parent)) return [];
     const [citing, cited] = side === 'newer' ? [id, parent] : [parent, id];

@@ -2,33 +2,42 @@
  * What lies under and over the papers: bands of lanes and lines of years below, so that they never cut a mark; the axis
  * and the names of lanes above, held at the edges of the stage, so that they can be read wherever the map was moved to.
  */
+import { isThemed } from '../layouts/scene.ts';
 import { colorOfSlot, type MapColors } from './colors.ts';
-import { fontOf, laneNameHeight, type Viewport } from './labels-layer.ts';
+import { laneNameHeight } from './label-anchors.ts';
+import { fontOf, type Viewport } from './labels-layer.ts';
+import { laneHeading } from './lane-headings.ts';
 import type { MapModel } from './map-model.ts';
 
 export const axisHeight = 24;
 const yearWidth = 38;
 /** Of every other lane: so light that the ground under names does not stand out. */
-export const bandOpacity = 0.13;
+const bandOpacity = 0.13;
+const themeOpacity = 0.06;
+
+/** Returns the ground of a lane: a theme's own color, in the field a grey for every other one. */
+export function groundOf(model: MapModel, at: number, colors: MapColors): { fill: string; opacity: number } | null {
+  if (!isThemed(model)) return at % 2 === 0 ? { fill: colors.line, opacity: bandOpacity } : null;
+  return { fill: colorOfSlot(colors, model.laneNames.get(at)!.slot), opacity: themeOpacity };
+}
 
 export function drawGround(
   context: CanvasRenderingContext2D,
-  { scene }: MapModel,
+  model: MapModel,
   viewport: Viewport,
   colors: MapColors,
 ): void {
+  const { scene } = model;
   const { zoom, panX, panY, width, height } = viewport;
   scene.lanes.forEach(({ top, bottom }, at) => {
-    const y = top * zoom + panY;
-    if (at % 2 === 0) {
-      context.fillStyle = colors.line;
-      context.globalAlpha = bandOpacity;
-      context.fillRect(0, y, width, (bottom - top) * zoom);
-      context.globalAlpha = 1;
-    }
+    const ground = groundOf(model, at, colors);
+    if (ground === null) return;
+    context.fillStyle = ground.fill;
+    context.globalAlpha = ground.opacity;
+    context.fillRect(0, top * zoom + panY, width, (bottom - top) * zoom);
   });
   context.strokeStyle = colors.line;
-  context.globalAlpha = 0.6;
+  context.globalAlpha = isThemed(model) ? 0.3 : 0.6;
   context.lineWidth = 1;
   for (const { x } of markedYears(scene.years, zoom, panX, width)) {
     context.beginPath();
@@ -77,35 +86,41 @@ export function drawEdges(
 
 function drawLaneNames(
   context: CanvasRenderingContext2D,
-  { scene, laneNames }: MapModel,
+  model: MapModel,
   zoom: number,
   panY: number,
   height: number,
   colors: MapColors,
 ): DrawnLaneName[] {
   const drawn: DrawnLaneName[] = [];
-  context.font = fontOf(11, true);
+  const edge = model.scene.years.length === 0 ? 0 : axisHeight;
   context.textBaseline = 'middle';
-  for (const { cluster, top, bottom } of scene.lanes) {
-    const last = bottom * zoom + panY - laneNameHeight;
-    const own = top * zoom + panY + 1;
-    const y = Math.min(Math.max(own, axisHeight + 2), last);
-    if (y < axisHeight - laneNameHeight || y > height) continue;
-    const lane = laneNames.get(cluster);
-    if (lane === undefined) continue;
-    const width = context.measureText(lane.name).width;
+  for (const lane of model.scene.lanes) {
+    const heading = laneHeading(model, lane);
+    if (heading === null) continue;
+    const own = lane.top * zoom + panY + heading.top;
+    const y = Math.min(Math.max(own, edge + 2), lane.bottom * zoom + panY - laneNameHeight);
+    if (y < edge - laneNameHeight || y > height) continue;
+    const { name, action, left, size } = heading;
+    context.font = fontOf(size, true);
+    const nameEnd = left + 9 + context.measureText(name).width;
+    const right = nameEnd + (action === '' ? 5 : 15 + context.measureText(action).width);
     if (y > own + 1) {
       // Held at the edge of the stage, over papers.
-      context.globalAlpha = 0.86;
+      context.globalAlpha = 0.9;
       context.fillStyle = colors.canvas;
-      context.fillRect(4, y, width + 20, laneNameHeight);
+      context.fillRect(left - 2, y, right - left + 6, laneNameHeight);
       context.globalAlpha = 1;
     }
-    context.fillStyle = colorOfSlot(colors, lane.slot);
-    context.fillRect(6, y + 2, 4, laneNameHeight - 4);
+    const middle = y + laneNameHeight / 2 + 0.5;
+    context.fillStyle = colorOfSlot(colors, heading.slot);
+    context.fillRect(left, y + 2, 4, laneNameHeight - 4);
     context.fillStyle = colors.text;
-    context.fillText(lane.name, 15, y + laneNameHeight / 2 + 0.5);
-    drawn.push({ cluster, right: width + 20, top: y });
+    context.fillText(name, left + 9, middle);
+    context.font = fontOf(size - 1);
+    context.fillStyle = colors.accent;
+    context.fillText(action, nameEnd + 10, middle);
+    drawn.push({ cluster: lane.cluster, right, top: y });
   }
   return drawn;
 }

@@ -2,10 +2,16 @@
  * Draws the labels over Cytoscape's canvas: its own labels know nothing of each other. Where each goes is decided once for
  * a zoom level (`layouts/label-places.ts`), so that labels stay where they are while the map is moved.
  */
-import { placeLabels } from '../layouts/label-places.ts';
-import { isTree } from '../layouts/scene.ts';
-import { labelOffset } from '../layouts/stemma-layout.ts';
+import { isThemed, isTree } from '../layouts/scene.ts';
 import type { MapColors } from './colors.ts';
+import {
+  fieldFontSize,
+  type LabelAnchor,
+  type LabelPiece,
+  labelAnchors,
+  labelPieces,
+  widthOfLetter,
+} from './label-anchors.ts';
 import type { MapMarks, MapModel } from './map-model.ts';
 
 export interface Viewport {
@@ -27,28 +33,22 @@ export interface DrawnLabel {
   readonly suffixRight: number;
 }
 
-export const fieldFontSize = 11;
 export const treeFontSize = 12;
 export const fontFamily =
   'system-ui, -apple-system, "Segoe UI", "Noto Sans", Roboto, "Helvetica Neue", Arial, sans-serif';
 const smallestFont = 6;
-/** Of the names of lanes: see `ground-layers.ts`. */
-export const laneNameHeight = 15;
-const laneNameMargin = 22;
-const boldIsWider = 1.12;
-/** In pixels, about: to tell which labels would be cut by the edge. */
-const widthOfLetter = 6.5;
 
 export function fontOf(size: number, isBold = false): string {
   return `${isBold ? '600 ' : ''}${size}px ${fontFamily}`;
 }
 
-/** Where a label begins or, with `left` as its side, ends. */
-interface LabelAnchor {
-  readonly id: string;
-  readonly x: number;
-  readonly y: number;
-  readonly side: 'left' | 'right';
+let measuring: CanvasRenderingContext2D | null = null;
+
+export function measureIn(font: string): (text: string) => number {
+  measuring ??= document.createElement('canvas').getContext('2d');
+  const context = measuring!;
+  context.font = font;
+  return (text) => context.measureText(text).width;
 }
 
 /** Labels at their places relative to the origin of the model, in pixels of the screen at one zoom level. */
@@ -60,11 +60,9 @@ interface Placement {
 /** A label with its place on the stage and what is written there. */
 interface Label extends DrawnLabel {
   readonly side: LabelAnchor['side'];
-  readonly font: string;
   /** Not among the highlighted papers, or not linked with the active one. */
   readonly isDim: boolean;
-  /** Name, note and suffix, as in `NodeLook`. */
-  readonly pieces: readonly { readonly text: string; readonly width: number }[];
+  readonly pieces: readonly (LabelPiece & { readonly font: string; readonly width: number })[];
 }
 
 /** What the labels of papers that stand out look like over all others. */
@@ -95,10 +93,9 @@ export class LabelsLayer {
     const size = fontSizeOf(model, viewport);
     const isReadable = size >= smallestFont;
     this.#placement = isReadable ? this.#placementFor(context, model, viewport.zoom, size) : { key: '', labels: [] };
-    this.#ordinary = this.#placement.labels.flatMap((anchor) => {
-      const { isRoot } = model.looks.get(anchor.id)!;
-      return this.#labelAt(context, model, anchor, viewport, { isBold: isRoot, isDim: false }) ?? [];
-    });
+    this.#ordinary = this.#placement.labels.flatMap(
+      (anchor) => this.#labelAt(context, model, anchor, viewport, { isBold: false, isDim: false }) ?? [],
+    );
     for (const { left, right, top, bottom } of this.#ordinary) lines.clearRect(left, top, right - left, bottom - top);
     drawLabels(context, this.#ordinary, model, colors);
   }
@@ -113,7 +110,7 @@ export class LabelsLayer {
   ): LabelsOver {
     const place = (anchor: LabelAnchor) => {
       const { id } = anchor;
-      const isBold = id === marks.cursor || id === marks.focus || model.looks.get(id)!.isRoot;
+      const isBold = id === marks.cursor || id === marks.focus;
       const isDim = near !== null && !near.has(id);
       return this.#labelAt(context, model, anchor, viewport, { isBold, isDim }) ?? [];
     };
@@ -135,27 +132,26 @@ export class LabelsLayer {
   #labelAt(
     context: CanvasRenderingContext2D,
     model: MapModel,
-    { id, x, y, side }: LabelAnchor,
+    place: LabelAnchor,
     viewport: Viewport,
     { isBold, isDim }: { readonly isBold: boolean; readonly isDim: boolean },
   ): Label | null {
+    const { id, x, y, side } = place;
     const anchor = x + viewport.panX;
     const middle = y + viewport.panY;
-    if (middle < -20 || middle > viewport.height + 20 || anchor > viewport.width + 400 || anchor < -400) return null;
+    if (middle < -20 || middle > viewport.height + 20 || anchor > viewport.width + 900 || anchor < -900) return null;
     const size = fontSizeOf(model, viewport);
-    const font = fontOf(size, isBold);
-    const { label, suffix, note } = model.looks.get(id)!;
-    const pieces = [label, note, suffix].map((piece, at) => {
-      const text = at === 0 || piece === '' ? piece : ` ${piece}`;
-      return { text, width: this.#widthOf(context, text, font) };
+    const pieces = labelPieces(model, place, isBold).map((piece) => {
+      const font = fontOf(size, piece.isBold);
+      return { ...piece, font, width: this.#widthOf(context, piece.text, font) };
     });
     const width = pieces.reduce((sum, piece) => sum + piece.width, 0);
     const left = side === 'left' ? anchor - width : anchor;
     const half = size * 0.62;
-    const suffixLeft = left + pieces[0]!.width + pieces[1]!.width;
+    const suffixLeft = left + width - (pieces.find(({ color }) => color === 'accent')?.width ?? 0);
     return {
-      ...{ id, font, pieces, left, right: left + width, top: middle - half, bottom: middle + half },
-      ...{ suffixLeft, suffixRight: suffixLeft + pieces[2]!.width, side },
+      ...{ id, pieces, left, right: left + width, top: middle - half, bottom: middle + half },
+      ...{ suffixLeft, suffixRight: left + width, side },
       isDim: isDim || (model.highlighted !== null && !model.highlighted.has(id)),
     };
   }
@@ -201,25 +197,25 @@ export function coverLabels(context: CanvasRenderingContext2D, labels: readonly 
 export function drawLabels(
   context: CanvasRenderingContext2D,
   labels: readonly Label[],
-  { kind }: MapModel,
+  model: MapModel,
   colors: MapColors,
 ): void {
+  const { kind } = model;
   const halo = isTree(kind) ? 3 : 1;
   let usedFont = '';
   context.textBaseline = 'middle';
   context.direction = 'ltr';
-  for (const { font, pieces, side, isDim, left, right, top, bottom } of labels) {
-    if (font !== usedFont) context.font = usedFont = font;
-    context.globalAlpha = isTree(kind) ? 1 : 0.82;
+  for (const { pieces, side, isDim, left, right, top, bottom } of labels) {
+    // Nothing runs through the rows of a band, and its color stays visible.
+    context.globalAlpha = isThemed(model) ? 0 : isTree(kind) ? 1 : 0.82;
     context.fillStyle = colors.canvas;
     // Only where the label ends: at its beginning stands the mark.
     context.fillRect(side === 'left' ? left - halo : left, top, right - left + halo, bottom - top);
     context.globalAlpha = isDim ? 0.35 : 1;
     let x = left;
-    for (const [at, color] of [colors.text, colors.muted, colors.accent].entries()) {
-      const { text, width } = pieces[at]!;
-      if (text === '') continue;
-      context.fillStyle = color;
+    for (const { text, width, color, font } of pieces) {
+      if (font !== usedFont) context.font = usedFont = font;
+      context.fillStyle = colors[color];
       context.fillText(text, x, (top + bottom) / 2);
       x += width;
     }
@@ -251,46 +247,4 @@ type Edges = Pick<DrawnLabel, 'left' | 'right' | 'top' | 'bottom'>;
 
 function meets(a: Edges, b: Edges): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-}
-
-function fieldPlaces(
-  { scene, looks, laneNames }: MapModel,
-  zoom: number,
-  measure: (text: string) => number,
-): LabelAnchor[] {
-  const blocked = scene.lanes.map(({ cluster, top }) => {
-    const right = measure(laneNames.get(cluster)?.name ?? '') * boldIsWider + laneNameMargin;
-    return { left: 0, right, top: top * zoom, bottom: top * zoom + laneNameHeight - 1 };
-  });
-  const wishes = scene.nodes.map(({ id, x, y, radius, labelSide }) => {
-    const { label, importance, isRoot } = looks.get(id)!;
-    const wish = { id, x: x * zoom, y: y * zoom, radius: radius * zoom };
-    // Names for which the layout kept room come first: zooming in adds names and takes none away.
-    const width = measure(label) * (isRoot ? boldIsWider : 1) + 2;
-    return { ...wish, width, side: labelSide, importance: isRoot ? Number.MAX_VALUE : importance };
-  });
-  const placed = placeLabels(wishes, {
-    blocked,
-    height: fieldFontSize + 3,
-    bounds: {
-      left: 2,
-      right: scene.width * zoom - 2,
-      top: (scene.lanes[0]?.top ?? 0) * zoom,
-      bottom: scene.height * zoom,
-    },
-  });
-  return placed.map((label) => ({ ...label, side: 'right' }));
-}
-
-function treePlaces({ scene }: MapModel, zoom: number): LabelAnchor[] {
-  return scene.nodes.map(({ id, x, y, radius, labelSide }) => {
-    const off = (radius + labelOffset) * zoom;
-    const isLeft = labelSide === 'left';
-    return { id, x: x * zoom + (isLeft ? -off : off), y: y * zoom, side: isLeft ? 'left' : 'right' };
-  });
-}
-
-/** Where the labels of a picture are, with nothing pointed at or selected. */
-export function labelAnchors(model: MapModel, measure: (text: string) => number, zoom = 1): readonly LabelAnchor[] {
-  return isTree(model.kind) ? treePlaces(model, zoom) : fieldPlaces(model, zoom, measure);
 }

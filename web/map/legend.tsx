@@ -77,8 +77,13 @@ function Colors({ model }: Pick<Props, 'model'>) {
   );
 }
 
-function Drawn({ answer: { papers, truncated, more }, drawn }: Pick<Props, 'answer'> & { readonly drawn: number }) {
+function Drawn({
+  answer: { papers, truncated, more, themes },
+  drawn,
+}: Pick<Props, 'answer'> & { readonly drawn: number }) {
   const { actions } = useExplorer();
+  // Each band says how many more it has.
+  if (themes !== undefined) return null;
   if (truncated === null && drawn >= papers.length) return null;
   const { shown, total, rule } = truncated ?? { shown: drawn, total: papers.length, rule: 'the most cited' };
   // A narrow stage has room for fewer.

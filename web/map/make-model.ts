@@ -1,22 +1,22 @@
 /** From the answer to what the map draws: labels, colors and sizes are chosen here, places by the layouts. */
 
-import { paperWeights } from '../../graph/layout/stemma-rows.ts';
+import { pictureLabel, pictureTitle, starsTell } from '../../graph/layout/picture-labels.ts';
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
-import { labelsOf } from '../../graph/model/paper-label.ts';
 import { shorten } from '../../graph/model/shorten.ts';
 import type { Paper } from '../api/client.ts';
-import { clusterSlots } from '../layouts/cluster-slots.ts';
+import { clusterSlots, themeSlot } from '../layouts/cluster-slots.ts';
 import { fieldLayout } from '../layouts/field-layout.ts';
 import { networkScene } from '../layouts/network-scene.ts';
-import { outlineLayout } from '../layouts/outline-layout.ts';
 import type { Scene, StageSize } from '../layouts/scene.ts';
-import { type StemmaInput, stemmaLayout } from '../layouts/stemma-layout.ts';
 import { strongestLinks } from '../layouts/strongest-links.ts';
+import { cutText } from '../layouts/wrap-text.ts';
 import type { Answer } from '../state/answer.ts';
 import { clusterName, type NamedCluster } from '../state/belonging.ts';
 import { axisHeight } from './ground-layers.ts';
-import { fieldFontSize, fontOf, treeFontSize } from './labels-layer.ts';
+import { fieldFontSize } from './label-anchors.ts';
+import { fontOf, measureIn } from './labels-layer.ts';
 import type { LaneName, MapModel, NodeLook } from './map-model.ts';
+import { treePicture } from './tree-model.ts';
 
 export interface ModelInput {
   readonly answer: Answer;
@@ -29,17 +29,22 @@ export interface ModelInput {
 const outlineBelow = 560;
 /** In square pixels, with room for a name. */
 const areaOfPaper = 3200;
-/** A system is drawn as a paper with so many citations at least: a smaller square looks like a dot. */
-const leastOfSystem = 12;
 /** The number of citations at which a tree's marks stop growing. */
 const largestMark = 140;
+/** In pixels: the trunk before a theme's name, and "12 more" behind it. */
+const besideHeading = 120;
 const longestLabel = 36;
-const outlineRow = 34;
+/** More lanes would be too low for their papers. */
+const maxLanes = 16;
 
 export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): MapModel {
   const slots = clusterSlots(clusters);
-  const labels = labelsOf(answer.papers.map(({ paper }) => paper));
-  const slotOf = ({ id }: Paper) => slots.get(clusterOf.get(id) ?? -1) ?? null;
+  const themeSlots = new Map(
+    answer.themes?.flatMap((theme, at) => theme.papers.map((id) => [id, themeSlot(theme, at)] as const)),
+  );
+  const isThemed = answer.themes !== undefined;
+  const slotOf = ({ id }: Paper) => (isThemed ? themeSlots.get(id) : slots.get(clusterOf.get(id) ?? -1)) ?? null;
+  const hasStars = starsTell(answer.papers);
   const root = answer.papers.find(({ side }) => side === 'root');
   const rootSlot = root === undefined ? null : slotOf(root.paper);
   const kind = answer.kind === 'stemma' && size.width < outlineBelow ? 'outline' : answer.kind;
@@ -48,31 +53,32 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
     answer.papers.map((each): [string, NodeLook] => [
       each.paper.id,
       {
-        label: `${each.paper.retracted === true ? '✕ ' : ''}${shorten(labels.get(each.paper.id)!, longestLabel)}${each.listed === true ? ' ★' : ''}`,
-        suffix: each.hidden > 0 ? `${each.hidden} more` : '',
-        note: kind === 'outline' ? yearNote(each.paper, labels.get(each.paper.id)!) : '',
+        label: `${each.paper.retracted === true ? '✕ ' : ''}${shorten(pictureLabel(each.paper), longestLabel)}${hasStars && each.listed === true ? ' ★' : ''}`,
+        suffix: each.hidden > 0 && !isThemed ? `${each.hidden} more` : '',
+        note: kind === 'outline' ? yearNote(each.paper, pictureLabel(each.paper)) : '',
+        title: pictureTitle(each.paper),
+        beginsTitle: !each.paper.title.startsWith(pictureTitle(each.paper).slice(0, 12)),
         slot: slotOf(each.paper) ?? (each.isSystem === true ? rootSlot : null),
         isRoot: each.side === 'root',
         isSystem: each.isSystem === true,
-        isListed: each.listed === true,
+        isListed: hasStars && each.listed === true,
         isStub: each.paper.status === 'stub',
         importance: weightOf(each.paper),
       },
     ]),
   );
-  const lanes = answer.lanes === undefined ? clusterLanes(clusters, clusterOf) : partLanes(answer.lanes, looks);
-  const sceneOf = (): Scene => {
-    if (kind === 'field') return fieldScene(answer, looks, lanes, size);
-    if (kind !== 'network') return treeScene(kind, answer, looks, size);
+  const lanes = lanesOf({ answer, clusters, clusterOf, size }, looks);
+  const pictureOf = (): Pick<MapModel, 'scene' | 'looks'> => {
+    if (kind === 'field') return { looks, scene: fieldScene(answer, looks, lanes, size) };
+    if (kind !== 'network') return treePicture(kind, answer, looks, size);
     const nodes = [...looks].map(([id, { importance }]) => ({ id, citations: importance, ...answer.places!.get(id)! }));
-    return networkScene(nodes, answer.citations, size);
+    return { looks, scene: networkScene(nodes, answer.citations, size) };
   };
   return {
     key: `${answer.key} ${kind} ${size.width} ${size.height}`,
     kind,
-    scene: sceneOf(),
+    ...pictureOf(),
     room: size,
-    looks,
     citations: answer.citations,
     highlighted: answer.highlighted,
     laneNames: lanes.names,
@@ -134,48 +140,22 @@ function fitting({ papers, highlighted }: Answer, { width, height }: StageSize):
   return ranked.slice(0, Math.round((width * height) / areaOfPaper));
 }
 
-function treeScene(
-  kind: 'stemma' | 'outline',
-  answer: Answer,
-  looks: ReadonlyMap<string, NodeLook>,
-  size: StageSize,
-): Scene {
-  const measure = measureIn(fontOf(treeFontSize, true));
-  const rootYear = answer.papers.find(({ side }) => side === 'root')?.paper.year ?? null;
-  const weights = paperWeights(answer.papers, answer.citations);
-  const inputs = answer.papers.map(({ paper, side, parent, isSystem }): StemmaInput => {
-    const { label, suffix, importance } = looks.get(paper.id)!;
-    return {
-      id: paper.id,
-      // Some systems took an idea up years after they began.
-      year: isSystem === true && isBefore(paper.year, rootYear) ? rootYear : paper.year,
-      side: side === 'newer' || side === 'older' ? side : 'root',
-      parent,
-      weight: weights.get(paper.id)!,
-      citations: isSystem === true ? Math.max(importance, leastOfSystem) : importance,
-      labelWidth: measure(suffix === '' ? label : `${label} ${suffix}`) + 2,
-    };
-  });
-  if (kind === 'outline') return outlineLayout(inputs, { width: size.width, marginTop: 6, rowHeight: outlineRow });
-  const width = size.width;
-  return stemmaLayout(inputs, {
-    width,
-    height: size.height,
-    marginTop: axisHeight + 6,
-    marginSide: 16,
-    leastRow: 17,
-    greatestRow: 27,
-  });
-}
-
-function isBefore(year: number | null, other: number | null): boolean {
-  return year !== null && other !== null && year < other;
-}
-
 interface Lanes {
   readonly names: MapModel['laneNames'];
   /** A paper whose lane has no name goes to the lane `null`. */
   readonly of: ReadonlyMap<string, number>;
+}
+
+function lanesOf({ answer, clusters, clusterOf, size }: ModelInput, looks: MapModel['looks']): Lanes {
+  const themes = answer.themes?.map(
+    (theme, at): LaneName => ({
+      ...theme,
+      name: cutText(theme.name, size.width - besideHeading, measureIn(fontOf(13, true))),
+      slot: themeSlot(theme, at),
+    }),
+  );
+  if (themes !== undefined) return { names: new Map(themes.entries()), of: new Map() };
+  return answer.lanes === undefined ? clusterLanes(clusters, clusterOf) : partLanes(answer.lanes, looks);
 }
 
 /** All parts have the color of their cluster. */
@@ -192,21 +172,12 @@ function partLanes(parts: NonNullable<Answer['lanes']>, looks: MapModel['looks']
 
 function clusterLanes(clusters: readonly NamedCluster[], of: Lanes['of']): Lanes {
   const slots = clusterSlots(clusters);
-  const names = clusters.slice(0, slots.size).map((cluster) => {
-    return [cluster.number, { name: clusterName(cluster), slot: slots.get(cluster.number)! }] as const;
+  const names = clusters.slice(0, maxLanes).map((cluster) => {
+    return [cluster.number, { name: clusterName(cluster), slot: slots.get(cluster.number) ?? null }] as const;
   });
-  // Those without a color of their own share a lane.
-  const others = clusters.slice(slots.size);
+  // The smallest share a lane.
+  const others = clusters.slice(maxLanes);
   const othersName = others.length === 1 ? clusterName(others[0]!) : 'Other clusters';
   const rest = { name: names.length === 0 ? 'All papers' : othersName, slot: null };
   return { names: new Map<number | null, LaneName>([...names, [null, rest]]), of };
-}
-
-let measuring: CanvasRenderingContext2D | null = null;
-
-function measureIn(font: string): (text: string) => number {
-  measuring ??= document.createElement('canvas').getContext('2d');
-  const context = measuring!;
-  context.font = font;
-  return (text) => context.measureText(text).width;
 }

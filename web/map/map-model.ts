@@ -6,8 +6,12 @@ export interface NodeLook {
   readonly label: string;
   /** Behind the label: "12 more" for branches that are cut; empty for none. */
   readonly suffix: string;
-  /** Behind both, muted: the year where no axis shows it. */
+  /** Between both, muted: the year where no axis shows it, and in a tree as much of the title as fits. */
   readonly note: string;
+  /** What the title says beyond the label. */
+  readonly title: string;
+  /** The label is the beginning of the title, so it stands first on either side of the mark. */
+  readonly beginsTitle: boolean;
   /** Color, 0 to 7; null: other. */
   readonly slot: number | null;
   readonly isRoot: boolean;
@@ -23,6 +27,8 @@ export interface NodeLook {
 export interface LaneName {
   readonly name: string;
   readonly slot: number | null;
+  /** Of a theme: it shows all its papers on request. */
+  readonly isOpen?: boolean;
 }
 
 export interface MapModel {

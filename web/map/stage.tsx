@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { StageSize } from '../layouts/scene.ts';
 import { drawnOf, listOf } from '../questions/list.ts';
 import { withExpanded } from '../questions/network.ts';
-import { withOpened } from '../questions/stemma.ts';
+import { withOpened, withThemeToggled } from '../questions/stemma.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
 import type { Question, Shown } from '../state/question.ts';
@@ -33,10 +33,11 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
   const isPatient = useSignal(true);
   const asked = useRef(question);
   asked.current = question;
-  const parts = useRef(answer.lanes);
-  parts.current = answer.lanes;
+  const shown = useRef(answer);
+  shown.current = answer;
   const model = useMemo((): MapModel | null => {
-    if (size.value === null || (isPatient.value && !clustersSettled.value)) return null;
+    const waitsForColors = answer.themes === undefined && isPatient.value && !clustersSettled.value;
+    if (size.value === null || waitsForColors) return null;
     return makeModel({ answer, clusters: clusters.value, clusterOf: clusterOf.value, size: size.value });
   }, [answer, clusters.value, clustersSettled.value || !isPatient.value, size.value]);
   useEffect(() => {
@@ -67,8 +68,11 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
       },
       onLane: (subject) => {
         if (subject === null) return;
-        if (parts.current === undefined) actions.ask(listOf({ subject }, drawnOf(asked.current)));
-        else actions.select(parts.current[subject]!.members.filter((id) => map.placeOf(id) !== null));
+        const { lanes: parts, themes } = shown.current;
+        const toggled = themes === undefined ? null : withThemeToggled(asked.current, themes[subject]!);
+        if (toggled !== null) actions.ask(toggled);
+        else if (parts === undefined) actions.ask(listOf({ subject }, drawnOf(asked.current)));
+        else actions.select(parts[subject]!.members.filter((id) => map.placeOf(id) !== null));
       },
       onBox: (ids) => actions.select([...state.peek().selected, ...ids]),
       onDrawn: (papers) => {

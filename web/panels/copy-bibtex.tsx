@@ -9,9 +9,12 @@ interface Props {
   readonly name?: string;
   /** What the button says when it is done. */
   readonly done?: string;
+  readonly isLink?: boolean;
+  /** Tells it from other such buttons for screen readers. */
+  readonly about?: string;
 }
 
-export function CopyBibtex({ ids, name = 'Copy BibTeX', done = 'BibTeX copied' }: Props) {
+export function CopyBibtex({ ids, name = 'Copy BibTeX', done = 'BibTeX copied', isLink = false, about }: Props) {
   const { api, actions } = useExplorer();
   const said = useSignal<string | null>(null);
   useEffect(() => {
@@ -28,7 +31,12 @@ export function CopyBibtex({ ids, name = 'Copy BibTeX', done = 'BibTeX copied' }
     }
   };
   return (
-    <button type="button" class="button" onClick={copy}>
+    <button
+      type="button"
+      class={isLink ? 'link-button' : 'button'}
+      aria-label={about && `${said.value ?? name}: ${about}`}
+      onClick={copy}
+    >
       {said.value ?? name}
     </button>
   );

@@ -1,7 +1,7 @@
 /** Where the papers of a list come from: one shape for subjects, reading lists and answers to questions in words. */
 
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
-import { summaryInWords } from '../../graph/model/summary.ts';
+import { summaryInList } from '../../graph/model/summary.ts';
 import type {
   Answered,
   Api,
@@ -107,7 +107,7 @@ function keyPapersFirst({ keyPapers, members, recorded }: Cluster): string[] {
 }
 
 function group(papers: readonly Paper[], title: string | null = null): PaperGroup {
-  return { title, papers: papers.map((paper) => ({ paper, says: summaryInWords(paper) ?? null })) };
+  return { title, papers: papers.map((paper) => ({ paper, says: summaryInList(paper) ?? null })) };
 }
 
 /** Answers have several shapes; each names its papers in its own way. */

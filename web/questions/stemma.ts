@@ -1,9 +1,10 @@
 /** The family tree of some papers: what builds on them, what they build on, or both. */
 
+import { opensWithThemes, pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
 import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion, SystemsAnswer } from '../api/client.ts';
 import { idsIn, numberIn } from '../state/address.ts';
-import type { Answer } from '../state/answer.ts';
+import type { Answer, AnswerTheme } from '../state/answer.ts';
 import type { AddressParts, Kind, Question } from '../state/question.ts';
 
 /** Toward newer papers (what builds on the roots), toward older ones (what they build on), or both at once. */
@@ -24,9 +25,28 @@ export interface StemmaQuestion {
   readonly opened: readonly string[];
   /** Also papers that cite, or are cited, only in passing. */
   readonly passing: boolean;
+  /** Only papers about these words; empty for all. */
+  readonly about: string;
+  /** Null: by themes, unless the tree is small or most of its papers have short names. */
+  readonly layout: 'themes' | 'dense' | null;
+  /** First papers of the themes that show all their papers. */
+  readonly openThemes: readonly string[];
 }
 
-const ordinary = { way: 'down', depth: 2, from: null, to: null, limit: 90, opened: [], passing: false } as const;
+const ordinary = {
+  way: 'down',
+  depth: 2,
+  from: null,
+  to: null,
+  limit: 90,
+  opened: [],
+  passing: false,
+  about: '',
+  layout: null,
+  openThemes: [],
+} as const;
+/** A band draws only its best papers, so a themed tree can hold as many as the server divides. */
+const themedPapers = 400;
 export const mostPapers = 500;
 const mostSteps = 1000;
 /** Of a topic: its most typical papers. */
@@ -45,6 +65,13 @@ export function withOpened(question: Question, id: string): StemmaQuestion | nul
   return isStemma(question) ? { ...question, opened: [...new Set([...question.opened, id])] } : null;
 }
 
+/** The same tree with a theme opened or closed; null when the question is another one. */
+export function withThemeToggled(question: Question, { papers, isOpen }: AnswerTheme): StemmaQuestion | null {
+  if (!isStemma(question)) return null;
+  const others = question.openThemes.filter((id) => id !== papers[0]);
+  return { ...question, openThemes: isOpen ? others : [...others, papers[0]!] };
+}
+
 function isStemma(question: Question): question is StemmaQuestion {
   return question.ask === 'stemma';
 }
@@ -54,7 +81,7 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
   fromAddress(query) {
     const roots = idsIn(query, 'stemma');
     if (roots.length === 0) return null;
-    const way = query.get('way');
+    const [way, layout] = [query.get('way'), query.get('layout')];
     return stemmaOf(roots, {
       way: way === 'up' || way === 'both' ? way : ordinary.way,
       depth: query.get('depth') === 'all' ? 'all' : (numberIn(query, 'depth', 1, mostSteps) ?? ordinary.depth),
@@ -63,16 +90,20 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
       limit: numberIn(query, 'limit', 1, mostPapers) ?? ordinary.limit,
       opened: idsIn(query, 'open'),
       passing: query.get('passing') === 'shown',
+      about: query.get('about')?.trim().slice(0, 200) ?? ordinary.about,
+      layout: layout === 'themes' || layout === 'dense' ? layout : ordinary.layout,
+      openThemes: idsIn(query, 'theme'),
     });
   },
   toAddress: ({ roots, opened, ...question }): AddressParts => [
     ...roots.map((id) => ['stemma', id] as const),
-    ...(['way', 'depth', 'from', 'to', 'limit'] as const).flatMap((name) => {
+    ...(['way', 'depth', 'from', 'to', 'limit', 'about', 'layout'] as const).flatMap((name) => {
       const value = question[name];
       return value === null || value === ordinary[name] ? [] : [[name, value] as const];
     }),
     ...(question.passing ? [['passing', 'shown'] as const] : []),
     ...opened.map((id) => ['open', id] as const),
+    ...question.openThemes.map((id) => ['theme', id] as const),
   ],
   load(api, question, abort) {
     const [root] = question.roots;
@@ -106,28 +137,52 @@ export async function loadTree(
   built: Systems | Promise<Systems>,
   abort: AbortSignal,
 ): Promise<Answer> {
-  const trees = Promise.all(treesOf(question).map((tree) => api.stemma(tree, abort)));
-  const [answers, systems, { stemmaAnswer }, { withSystems }] = await Promise.all([
-    trees,
+  const [{ answers, isThemed }, systems, { stemmaAnswer }, { withSystems }, { bandsOf }] = await Promise.all([
+    fetchTrees(api, question, abort),
     built,
     import('./stemma-answer.ts'),
     import('./with-systems.ts'),
+    import('./tree-themes.ts'),
   ]);
-  const answer = stemmaAnswer(answers, pictureKey(question));
+  const answer = stemmaAnswer(answers, pictureKey(question, isThemed));
   const most = Math.min(answer.truncated?.total ?? 0, mostPapers);
-  const more = most > question.limit ? { question: { ...question, limit: most }, papers: most } : null;
-  const inYears = systems.filter(({ year }) => isWithin(year, question));
+  const more = most > question.limit && !isThemed ? { question: { ...question, limit: most }, papers: most } : null;
+  const fitting = new Set(answers.flatMap((tree) => tree.systems ?? []).map(({ id }) => id));
+  const inYears = systems.filter(
+    ({ id, year }) => isWithin(year, question) && (question.about === '' || fitting.has(id)),
+  );
   const rootId = answer.papers[0]?.paper.id ?? '';
-  return { ...answer, papers: withSystems(answer.papers, rootId, inYears), more };
+  const papers = withSystems(answer.papers, rootId, inYears);
+  const hasThemes = answers.some(({ themes }) => themes.length > 0);
+  return {
+    ...answer,
+    papers,
+    more,
+    hasThemes,
+    ...(isThemed && { themes: bandsOf(answers, papers, question.openThemes) }),
+  };
+}
+
+/** Whether a tree is themed shows only in its answer. One that was cut by the usual limit is then asked for again. */
+async function fetchTrees(api: Api, question: StemmaQuestion, abort: AbortSignal) {
+  const fetchWith = (limit: number) =>
+    Promise.all(treesOf({ ...question, limit }).map((tree) => api.stemma(tree, abort)));
+  const answers = await fetchWith(question.limit);
+  const papers = answers.flatMap((answer) => answer.papers.map(({ paper }) => paper));
+  const themes = answers.flatMap((answer) => answer.themes);
+  const isThemed =
+    question.layout === null ? opensWithThemes(papers, themes) : question.layout === 'themes' && themes.length > 0;
+  const isCut = question.limit === ordinary.limit && answers.some(({ truncated }) => truncated !== null);
+  return { isThemed, answers: isThemed && isCut ? await fetchWith(themedPapers) : answers };
 }
 
 /** Answers that are narrowed by an author or a list are no family trees. */
 function fromAsked({ question }: SaidQuestion): StemmaQuestion | null {
   if (question.ask !== 'descendants' && question.ask !== 'ancestors') return null;
   if (question.by !== undefined || question.list !== undefined) return null;
-  const { of, depth = ordinary.depth, from = null, to = null, limit = ordinary.limit } = question;
+  const { of, depth = ordinary.depth, from = null, to = null, limit = ordinary.limit, about = '' } = question;
   const way = question.ask === 'ancestors' ? 'up' : 'down';
-  return stemmaOf(of.papers.slice(0, mostRoots), { way, depth, from, to, limit: Math.min(limit, mostPapers) });
+  return stemmaOf(of.papers.slice(0, mostRoots), { way, depth, from, to, about, limit: Math.min(limit, mostPapers) });
 }
 
 /** "28 papers: CockroachDB, TiDB, Flexible Paxos …" */
@@ -146,7 +201,7 @@ function isWithin(year: number | null, { from, to }: StemmaQuestion): boolean {
 }
 
 /** Both ways are two trees, each with half of the papers. */
-function treesOf({ roots, way, depth, from, to, limit, opened, passing }: StemmaQuestion): ApiQuestion[] {
+function treesOf({ roots, way, depth, from, to, limit, opened, passing, about }: StemmaQuestion): ApiQuestion[] {
   const directions = { down: ['descendants'], up: ['ancestors'], both: ['ancestors', 'descendants'] } as const;
   const each = way === 'both' ? Math.ceil(limit / 2) : limit;
   return directions[way].map((direction) => ({
@@ -158,12 +213,13 @@ function treesOf({ roots, way, depth, from, to, limit, opened, passing }: Stemma
     limit: each,
     open: opened,
     passing,
+    ...(about === '' ? {} : { about }),
   }));
 }
 
 /** Opening a cut branch or asking for more papers adds to the picture; all else makes another one. */
-function pictureKey({ roots, way, depth, from, to }: StemmaQuestion): string {
-  return JSON.stringify(['stemma', roots, way, depth, from, to]);
+function pictureKey({ roots, way, depth, from, to, about }: StemmaQuestion, isThemed: boolean): string {
+  return JSON.stringify(['stemma', roots, way, depth, from, to, about, isThemed]);
 }
 
 function titleOf(way: Way, names: string): string {
@@ -174,7 +230,7 @@ function titleOf(way: Way, names: string): string {
 /** Names of the roots: "Paxos", "Paxos and Raft", "Paxos, Raft and 3 others". */
 export function rootNames({ papers }: Pick<Answer, 'papers'>, most = 2): string {
   const roots = papers.filter(({ side }) => side === 'root').map(({ paper }) => paper);
-  const names = roots.map(labelOf);
+  const names = roots.map(pictureLabel);
   if (names.length === 0) return 'this paper';
   if (names.length <= most) return names.join(' and ');
   const others = names.length - most;

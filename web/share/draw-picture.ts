@@ -4,12 +4,14 @@
  */
 
 import { linePath, parentOf } from '../layouts/line-path.ts';
-import { isTree, type PlacedLine } from '../layouts/scene.ts';
+import { isThemed, isTree, type PlacedLine } from '../layouts/scene.ts';
 import type { Measure } from '../layouts/wrap-text.ts';
 import { wrapText } from '../layouts/wrap-text.ts';
 import { colorOfSlot, type MapColors } from '../map/colors.ts';
-import { axisHeight, bandOpacity, markedYears } from '../map/ground-layers.ts';
-import { fieldFontSize, fontFamily, labelAnchors, treeFontSize } from '../map/labels-layer.ts';
+import { axisHeight, groundOf, markedYears } from '../map/ground-layers.ts';
+import { fieldFontSize, labelAnchors, labelPieces } from '../map/label-anchors.ts';
+import { fontFamily, treeFontSize } from '../map/labels-layer.ts';
+import { laneHeading } from '../map/lane-headings.ts';
 import { colorEntries, legendEntries } from '../map/legend-entries.ts';
 import { edgeOpacity, fieldLineOpacity } from '../map/lines-layer.ts';
 import type { LaneName, MapModel } from '../map/map-model.ts';
@@ -91,13 +93,12 @@ export function drawMap(model: MapModel, { colors, measure }: Drawing): Markup[]
   ];
 }
 
-function drawGround({ scene, laneNames }: MapModel, colors: MapColors): Markup[] {
-  const { width, height, lanes, years } = scene;
-  const bands = lanes.flatMap(({ top, bottom }, at) =>
-    at % 2 === 0
-      ? [element('rect', { y: top, width, height: bottom - top, fill: colors.line, opacity: bandOpacity })]
-      : [],
-  );
+function drawGround(model: MapModel, colors: MapColors): Markup[] {
+  const { width, height, lanes, years } = model.scene;
+  const bands = lanes.flatMap(({ top, bottom }, at) => {
+    const ground = groundOf(model, at, colors);
+    return ground === null ? [] : element('rect', { y: top, width, height: bottom - top, ...ground });
+  });
   const marked = markedYears(years, 1, 0, width);
   const axis = marked.flatMap(({ year, x }) => [
     element('path', { d: `M${x} ${axisHeight}V${height}`, stroke: colors.line, opacity: 0.6 }),
@@ -113,16 +114,22 @@ function drawGround({ scene, laneNames }: MapModel, colors: MapColors): Markup[]
       String(year),
     ),
   ]);
-  const names = lanes.flatMap(({ cluster, top }) => {
-    const lane = laneNames.get(cluster);
-    if (lane === undefined) return [];
+  const names = lanes.flatMap((lane) => {
+    const heading = laneHeading(model, lane);
+    if (heading === null) return [];
+    const [x, y] = [heading.left, lane.top + heading.top];
+    const more = lane.hidden
+      ? [element('tspan', { dx: 10, 'font-weight': 400, fill: colors.muted }, heading.action)]
+      : [];
+    const look = {
+      'font-size': heading.size,
+      'font-weight': 600,
+      fill: colors.text,
+      'data-lane': String(lane.cluster),
+    };
     return [
-      element('rect', { x: 6, y: top + 3, width: 4, height: 11, fill: colorOfSlot(colors, lane.slot) }),
-      element(
-        'text',
-        { x: 15, y: top + 12.5, 'font-size': smallSize, 'font-weight': 600, fill: colors.text },
-        lane.name,
-      ),
+      element('rect', { x, y: y + 2, width: 4, height: 11, fill: colorOfSlot(colors, heading.slot) }),
+      element('text', { x: x + 9, y: y + 11.5, ...look }, heading.name, ...more),
     ];
   });
   return [...bands, ...axis, ...names];
@@ -166,14 +173,16 @@ function drawLabels(model: MapModel, colors: MapColors, measure: Drawing['measur
   const isField = !isTree(model.kind);
   const size = isField ? fieldFontSize : treeFontSize;
   const anchors = labelAnchors(model, (text) => measure(text, size, false));
-  return anchors.map(({ id, x, y, side: at }) => {
-    const { label, suffix, note, isRoot } = model.looks.get(id)!;
-    const more = [suffix, note].filter((part) => part !== '').join(', ');
-    const words = more === '' ? label : `${label} ${more}`;
-    const width = measure(words, size, isRoot);
-    const left = at === 'left' ? x - width : x;
-    const weight = isRoot ? { 'font-weight': 600 } : {};
-    const muted = more === '' ? [] : [element('tspan', { fill: colors.muted }, ` ${more}`)];
+  return anchors.map((anchor) => {
+    const { id, x, y } = anchor;
+    const pieces = labelPieces(model, anchor, false);
+    const width = pieces.reduce((sum, { text, isBold }) => sum + measure(text, size, isBold), 0);
+    const left = anchor.side === 'left' ? x - width : x;
+    const spans = pieces.map(({ text, color, isBold }) =>
+      color === 'text' && !isBold
+        ? text
+        : element('tspan', color === 'text' ? { 'font-weight': 600 } : { fill: colors.muted }, text),
+    );
     return element(
       'g',
       { 'data-paper': id, ...opacityOf(model, id) },
@@ -184,14 +193,9 @@ function drawLabels(model: MapModel, colors: MapColors, measure: Drawing['measur
         width: width + 3,
         height: size * 1.2,
         fill: colors.canvas,
-        opacity: isField ? 0.8 : 1,
+        opacity: isField ? 0.8 : isThemed(model) ? 0 : 1,
       }),
-      element(
-        'text',
-        { x: left, y: y + size * 0.35, 'font-size': size, fill: colors.text, ...weight },
-        label,
-        ...muted,
-      ),
+      element('text', { x: left, y: y + size * 0.35, 'font-size': size, fill: colors.text }, ...spans),
     );
   });
 }

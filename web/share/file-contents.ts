@@ -33,6 +33,7 @@ export async function fileContents(api: Api, { title, source, answer, clusters }
         hidden,
         ...(isSystem === true ? { isSystem } : {}),
       })),
+      ...(answer.themes && { themes: answer.themes }),
       strengths: graph.citations.map(({ citing, cited }) => rounded(strengths.get(`${citing} ${cited}`) ?? 0)),
     },
     subjects: clusters.map((cluster) => ({

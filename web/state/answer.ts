@@ -31,6 +31,16 @@ export interface AnswerCitation {
   readonly quote?: Quote;
 }
 
+export interface AnswerTheme {
+  readonly name: string;
+  /** The best first: the first is the paper to start with. */
+  readonly papers: readonly string[];
+  /** All its papers are shown. */
+  readonly isOpen: boolean;
+  /** The papers that are in no theme: none is shown until it is opened. */
+  readonly isMinor: boolean;
+}
+
 export interface Answer {
   readonly kind: 'field' | 'stemma' | 'network';
   /** Another key is another picture: the map is fitted to the stage anew. */
@@ -40,6 +50,10 @@ export interface Answer {
   readonly citations: readonly AnswerCitation[];
   /** Only of one cluster: its parts, which take the place of the clusters as lanes. */
   readonly lanes?: readonly { readonly name: string; readonly members: readonly string[] }[];
+  /** Only of a tree that is drawn by themes. Every paper but the roots is in one. */
+  readonly themes?: readonly AnswerTheme[];
+  /** Whether a tree can be drawn by themes. */
+  readonly hasThemes?: boolean;
   /** Only of a network: where the force layout put each paper. */
   readonly places?: ReadonlyMap<string, { readonly x: number; readonly y: number }>;
   /** Ids of the papers that stand out; null: all alike. */

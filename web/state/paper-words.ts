@@ -1,5 +1,6 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
-import { labelOf, nameInTitle } from '../../graph/model/paper-label.ts';
+import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { nameInTitle } from '../../graph/model/paper-label.ts';
 import type { Paper, PaperDetails, Plan } from '../api/client.ts';
 import { printNumber } from './print-number.ts';
 
@@ -11,7 +12,7 @@ export function calledName({ shortName, title, id }: Pick<Paper, 'shortName' | '
 /** What was asked about, short enough for a sentence: one paper by its label, as in the picture. */
 export function subjectName({ text, papers: ids, kind }: Plan['goal'], papers: readonly Paper[]): string {
   const paper = kind === 'paper' && ids.length === 1 ? papers.find(({ id }) => id === ids[0]) : undefined;
-  return paper === undefined ? text : labelOf(paper);
+  return paper === undefined ? text : pictureLabel(paper);
 }
 
 /** Short name and the rest of the title, which often begins with it: "Spanner" and ": Google's Globally-…". */

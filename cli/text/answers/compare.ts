@@ -1,6 +1,6 @@
 /** Two papers, topics or systems beside each other. */
 import { type Comparison, describePaper, onlyBeside, restsOn } from '../../../graph/index.ts';
-import { summaryInWords } from '../../../graph/model/summary.ts';
+import { modelNote, summaryInList } from '../../../graph/model/summary.ts';
 
 export function comparisonInWords(answer: Comparison): string {
   const { of, and, says, between, papers, totals, systems, toRead } = answer;
@@ -21,7 +21,7 @@ export function comparisonInWords(answer: Comparison): string {
     ...(says === '' ? [] : [says, '']),
     ...papers.flatMap((paper) => [
       describePaper(paper),
-      ...(paper.adds === undefined ? [] : [`    ${summaryInWords(paper)}`]),
+      ...(paper.adds === undefined ? [] : [`    ${summaryInList(paper)}`]),
     ]),
     ...between.map((step) => (step.takes === null ? step.says : `${step.says}: ${step.takes}`)),
     ...parts.flatMap(([title, found, total]) => {
@@ -34,5 +34,6 @@ export function comparisonInWords(answer: Comparison): string {
     '',
     'To read, in this order:',
     ...toRead.flatMap(({ paper, hours, why }) => [`  ${describePaper(paper)}, ${hours} h`, `      ${why}`]),
+    ...modelNote([...papers, ...toRead.map(({ paper }) => paper)]).flatMap((note) => ['', note]),
   ].join('\n');
 }

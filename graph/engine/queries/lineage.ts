@@ -14,6 +14,7 @@ import { findPapers } from '../names/find-papers.ts';
 import { completenessOf } from '../papers/completeness.ts';
 import { toPaper } from '../papers/to-paper.ts';
 import { withLabels } from '../papers/with-labels.ts';
+import { type About, type KnownSystems, papersAbout } from './papers-about.ts';
 
 export const limitRule = 'nearer first, then more cited in this graph, then by id';
 
@@ -23,12 +24,19 @@ export interface AskedLineage extends LineageQuery {
 }
 
 /** @throws StemmaError `not-found` for a root */
-export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: AskedLineage): Promise<Lineage> {
+export async function lineageOf(
+  store: GraphStore,
+  loaded: LoadedGraph,
+  asked: AskedLineage,
+  knownSystems: KnownSystems,
+): Promise<Lineage> {
   const { only: _, ...query } = asked;
   const { graph } = loaded;
   const roots = await findPapers(store, query.ids);
   const numbers = roots.map(({ id }) => numberOf(loaded, id));
-  const { walk, shown } = walkAndChoose(loaded, numbers, asked, asked.limit);
+  const walk = walkOf(graph, numbers, query);
+  const about = await papersAbout(store, loaded, query, { roots: numbers, walk }, knownSystems);
+  const shown = choose(graph, walk, asked, about);
   const parents = await parentsOf(loaded, numbers, shown.papers, query.direction);
   const stored = await store.papers(shown.papers.map(({ paper }) => graph.ids.at(paper)));
   const papers = shown.papers.flatMap(({ paper, depth }): Lineage['papers'] => {
@@ -47,6 +55,7 @@ export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: A
     query: { ...query, ids: roots.map(({ id }) => id) },
     roots: everyone.slice(0, roots.length),
     papers: papers.map((each, at) => ({ ...each, paper: everyone[roots.length + at]! })),
+    ...(about === null ? {} : { systems: about.systems }),
     citations: await store.citationsAmong(everyone.map(({ id }) => id)),
     truncated: isCut ? { shown: papers.length, total: shown.total, rule: limitRule } : null,
     completeness: completenessOf(everyone),
@@ -56,17 +65,15 @@ export async function lineageOf(store: GraphStore, loaded: LoadedGraph, asked: A
   };
 }
 
-/** The walk of a question, and at most `limit` of its papers. */
-function walkAndChoose(
-  { graph }: LoadedGraph,
-  roots: readonly number[],
-  query: AskedLineage,
-  limit: number,
-): { walk: Traversal; shown: ShownPapers } {
-  const walk = traverse(graph, roots, query.direction, query.depth === 'all' ? {} : { maxDepth: query.depth });
-  const only = query.only === undefined ? undefined : new Set(query.only.map((id) => graph.ids.numberOf(id)));
-  const isShown = only === undefined ? {} : { isShown: (paper: number) => only.has(paper) };
-  return { walk, shown: shownPapers(graph, walk, { limit, ...isShown, ...yearOptions(query) }) };
+export function walkOf(graph: CitationGraph, roots: readonly number[], { direction, depth }: LineageQuery): Traversal {
+  return traverse(graph, roots, direction, depth === 'all' ? {} : { maxDepth: depth });
+}
+
+/** At most `limit` of the papers that the question leaves. */
+function choose(graph: CitationGraph, walk: Traversal, query: AskedLineage, about: About | null): ShownPapers {
+  const only = query.only === undefined ? null : new Set(query.only.map((id) => graph.ids.numberOf(id)));
+  const isShown = (paper: number): boolean => (only?.has(paper) ?? true) && (about?.papers.has(paper) ?? true);
+  return shownPapers(graph, walk, { limit: query.limit, ...((only ?? about) && { isShown }), ...yearOptions(query) });
 }
 
 /** The years of a question as `shownPapers` takes them. */

@@ -3,11 +3,13 @@
  * toward older), each paper hanging from the one that it most likely comes from, with the reason.
  */
 import type { LineageQuery, StemmaAnswer } from '../../answers/lineage.ts';
+import type { CitationGraph } from '../../lineage/arrays/citation-graph.ts';
 import { familyTree, type TreePaper } from '../../lineage/descent/family-tree.ts';
 import { cutTree, worthOf } from '../../lineage/descent/family-tree-cut.ts';
 import { relevanceOf } from '../../lineage/descent/relevance.ts';
 import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
-import type { ShownPaper } from '../../lineage/paths/shown-papers.ts';
+import { type ShownPaper, type ShownPapers, shownPapers } from '../../lineage/paths/shown-papers.ts';
+import type { Traversal } from '../../lineage/paths/traversal.ts';
 import type { Citation } from '../../model/citation.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, numberOf, scopeOf } from '../memory/loaded-graph.ts';
@@ -16,6 +18,8 @@ import { completenessOf } from '../papers/completeness.ts';
 import { listedPapers } from '../papers/listed-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { measuredReason, statedReason } from '../papers/why-descent.ts';
+import { walkOf, yearOptions } from './lineage.ts';
+import { type About, type KnownSystems, papersAbout } from './papers-about.ts';
 import { nearness } from './released/fields.ts';
 import { landmarksAmong, treeCandidates } from './tree-candidates.ts';
 import { treeThemes } from './tree-themes.ts';
@@ -35,19 +39,25 @@ export async function stemmaOf(
   store: GraphStore,
   loaded: LoadedGraph,
   { open, passing = false, ...query }: StemmaQuery,
+  knownSystems: KnownSystems,
 ): Promise<StemmaAnswer> {
   const { graph } = loaded;
   const opened = await numbersOf(store, loaded, open);
   const rootPapers = await findPapers(store, query.ids);
   const roots = rootPapers.map(({ id }) => numberOf(loaded, id));
   const listed = await listedPapers(store, loaded);
-  const considered = await treeCandidates(loaded, roots, query, listed);
+  const walk = walkOf(graph, roots, query);
+  const about = await papersAbout(store, loaded, query, { roots, walk }, knownSystems);
+  const considered = await treeCandidates(loaded, { roots, walk }, query, about?.papers ?? listed);
   const numbers = considered.papers.map(({ paper }) => paper);
   const facts = await loaded.facts([...roots, ...numbers]);
   const landmarks = landmarksAmong(graph, facts, considered.papers, query.limit);
   const kept = passing ? 'all' : new Set([...landmarks, ...numbers.filter((paper) => listed.has(paper))]);
-  const whole = familyTree(graph, facts, roots, numbers, query.direction, kept);
-  const relevance = query.direction === 'descendants' ? relevanceOf(graph, facts, roots, whole) : undefined;
+  const family = familyTree(graph, facts, roots, numbers, query.direction, kept);
+  // Papers that do not fit the words still decide who belongs to the family. Those that fit then find their parents among each other.
+  const fitting = about && family.map(({ paper }) => paper).filter((paper) => about.papers.has(paper));
+  const whole = fitting === null ? family : familyTree(graph, facts, roots, fitting, query.direction, 'all');
+  const relevance = query.direction === 'descendants' ? relevanceOf(graph, facts, roots, family) : undefined;
   const worth = worthOf(graph, whole, facts.worldwide, relevance);
   const { papers: tree, hidden } = cutTree(graph, whole, query.limit, opened, { listed, landmarks, worth });
   const papers = await NumberedPapers.fetch(store, loaded, [...roots, ...tree.map(({ paper }) => paper)]);
@@ -55,7 +65,8 @@ export async function stemmaOf(
   const all = papers.all();
   const citations = await store.citationsAmong(all.map(({ id }) => id));
   const reasons = new BranchReasons(loaded, facts, citations, query.direction);
-  const truncated = truncation(tree.length, whole.length, considered);
+  const counted = about === null ? considered : narrowed(graph, walk, query, considered, about);
+  const truncated = truncation(tree.length, whole.length, counted);
   return {
     query: { ...query, ids: rootPapers.map(({ id }) => id) },
     roots: roots.map((root) => ({
@@ -73,6 +84,7 @@ export async function stemmaOf(
       hidden: hidden.get(each.paper) ?? 0,
       listed: listed.has(each.paper),
     })),
+    ...(about === null ? {} : { systems: about.systems }),
     themes: await treeThemes(store, loaded, facts, {
       whole,
       worth,
@@ -81,10 +93,23 @@ export async function stemmaOf(
     }),
     citations,
     truncated,
-    inPassing: considered.total - (truncated?.total ?? whole.length),
+    inPassing: counted.total - (truncated?.total ?? whole.length),
     completeness: completenessOf(all),
     scope: scopeOf(loaded),
   };
+}
+
+/** The candidates that fit the words, and how many papers of the walk do. */
+function narrowed(
+  graph: CitationGraph,
+  walk: Traversal,
+  query: LineageQuery,
+  { papers }: ShownPapers,
+  about: About,
+): ShownPapers {
+  const isShown = (paper: number): boolean => about.papers.has(paper);
+  const { total } = shownPapers(graph, walk, { ...yearOptions(query), isShown, limit: 1 });
+  return { papers: papers.filter(({ paper }) => isShown(paper)), total };
 }
 
 async function numbersOf(store: GraphStore, { graph }: LoadedGraph, ids: readonly string[]): Promise<Set<number>> {

@@ -3,7 +3,7 @@ import type { LineageQuery } from '../../answers/lineage.ts';
 import { type CitationGraph, timesCited, unknownYear } from '../../lineage/arrays/citation-graph.ts';
 import { citedWorldwide, type PaperFacts, renown } from '../../lineage/facts/paper-facts.ts';
 import { type ShownPaper, type ShownPapers, shownPapers } from '../../lineage/paths/shown-papers.ts';
-import { traverse } from '../../lineage/paths/traversal.ts';
+import type { Traversal } from '../../lineage/paths/traversal.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
 import { yearOptions } from './lineage.ts';
 
@@ -12,23 +12,22 @@ const minCandidates = 400;
 /** Landmarks take at most this share of the limit, and need this many citations. */
 const landmarks = { share: 1 / 4, max: 25, minRenown: 10 } as const;
 
-/** Returns the nearest and most cited papers of the walk, and its listed papers with those that lead to them. */
+/** Returns the nearest and most cited papers of the walk, and the `wanted` ones with those that lead to them. */
 export async function treeCandidates(
   loaded: LoadedGraph,
-  roots: readonly number[],
+  { roots, walk }: { readonly roots: readonly number[]; readonly walk: Traversal },
   query: LineageQuery,
-  listed: ReadonlySet<number>,
+  wanted: ReadonlySet<number>,
 ): Promise<ShownPapers> {
   const { graph } = loaded;
   const facts = loaded.scope === null ? await loaded.facts([]) : undefined;
   const citationsOf = (paper: number): number =>
     facts === undefined ? timesCited(graph, paper) : citedWorldwide(graph, facts, paper);
-  const walk = traverse(graph, roots, query.direction, query.depth === 'all' ? {} : { maxDepth: query.depth });
   const options = { ...yearOptions(query), limit: Math.max(minCandidates, query.limit), citationsOf };
   const nearest = shownPapers(graph, walk, options);
-  if (nearest.papers.length === nearest.total || listed.size === 0) return nearest;
+  if (nearest.papers.length === nearest.total || wanted.size === 0) return nearest;
   const kept = new Set([...roots, ...nearest.papers.map(({ paper }) => paper)]);
-  for (const { paper } of shownPapers(graph, walk, { ...options, isShown: (each) => listed.has(each) }).papers) {
+  for (const { paper } of shownPapers(graph, walk, { ...options, isShown: (each) => wanted.has(each) }).papers) {
     for (let at = paper; !kept.has(at); at = walk.via(at)) kept.add(at);
   }
   const { papers } = shownPapers(graph, walk, { ...yearOptions(query), isShown: (paper) => kept.has(paper) });

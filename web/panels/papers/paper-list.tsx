@@ -4,6 +4,7 @@
  */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { pictureLabel, pictureTitle, starsTell } from '../../../graph/layout/picture-labels.ts';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, titleBeside } from '../../state/paper-words.ts';
@@ -41,6 +42,7 @@ export function PaperList({ papers, label }: { readonly papers: readonly ListedP
   });
   const shown = papers.slice(0, drawn.value);
   const tabStop = shown.find(({ paper }) => paper.id === current.value)?.paper.id ?? shown[0]?.paper.id;
+  const hasStars = starsTell(papers.map(({ paper, isListed }) => ({ paper, listed: isListed })));
   const more = papers.length - shown.length;
   return (
     <>
@@ -49,6 +51,7 @@ export function PaperList({ papers, label }: { readonly papers: readonly ListedP
           <Row
             key={each.paper.id}
             {...each}
+            isListed={hasStars && each.isListed === true}
             isTabStop={each.paper.id === tabStop}
             onFocus={() => {
               current.value = each.paper.id;
@@ -80,6 +83,9 @@ function Row({ paper, says, quoted, isListed, isTabStop, onFocus }: RowProps) {
   const { state, actions } = useExplorer();
   const isSelected = state.value.selected.includes(paper.id);
   const name = calledName(paper);
+  const label = pictureLabel(paper);
+  // Author and year say nothing by themselves: the title follows, as in the picture.
+  const isByline = !label.startsWith(name) && !label.endsWith('…');
   const under = says ?? titleBeside(paper, name);
   return (
     <li
@@ -103,10 +109,16 @@ function Row({ paper, says, quoted, isListed, isTabStop, onFocus }: RowProps) {
         }}
       >
         <ClusterDot id={paper.id} />
-        <b dir="auto">{name}</b>
+        {isByline ? (
+          <span dir="auto">
+            <b>{label}</b> {pictureTitle(paper)}
+          </span>
+        ) : (
+          <b dir="auto">{name}</b>
+        )}
         <span class="muted">
           {isListed && <ListedMark />}
-          {paper.year ?? 'no year'}
+          {isByline && label.endsWith(` ${paper.year}`) ? '' : (paper.year ?? 'no year')}
         </span>
         {under !== '' && (
           <span class="paper-says muted" dir="auto">

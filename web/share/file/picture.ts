@@ -5,7 +5,12 @@ import { makeModel } from '../../map/make-model.ts';
 import type { MapModel } from '../../map/map-model.ts';
 import type { Answer } from '../../state/answer.ts';
 
-export function modelOf({ graph, picture, subjects }: FileContents, size: StageSize): MapModel {
+/** @param toggled numbers of the themes that the reader has opened or closed */
+export function modelOf(
+  { graph, picture, subjects }: FileContents,
+  size: StageSize,
+  toggled: readonly number[] = [],
+): MapModel {
   const answer: Answer = {
     kind: picture.kind,
     key: '',
@@ -15,6 +20,9 @@ export function modelOf({ graph, picture, subjects }: FileContents, size: StageS
       cited,
       strength: picture.strengths[at] ?? 0,
     })),
+    ...(picture.themes && {
+      themes: picture.themes.map((theme, at) => ({ ...theme, isOpen: theme.isOpen !== toggled.includes(at) })),
+    }),
     highlighted: null,
     truncated: null,
     more: null,

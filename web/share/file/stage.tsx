@@ -22,6 +22,7 @@ interface Props {
 export function Stage({ contents, open, found, onOpen }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const size = useSignal<StageSize | null>(null);
+  const toggled = useSignal<readonly number[]>([]);
   useEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
       const { width, height } = entry!.contentRect;
@@ -30,7 +31,19 @@ export function Stage({ contents, open, found, onOpen }: Props) {
     observer.observe(host.current!.parentElement!);
     return () => observer.disconnect();
   }, []);
-  const model = useMemo(() => (size.value === null ? null : modelOf(contents, size.value)), [contents, size.value]);
+  const model = useMemo(
+    () => (size.value === null ? null : modelOf(contents, size.value, toggled.value)),
+    [contents, size.value, toggled.value],
+  );
+  const onClick = (target: Element): void => {
+    const lane = contents.picture.themes && target.closest('[data-lane]')?.getAttribute('data-lane');
+    if (!lane) {
+      onOpen(target.closest('[data-paper]')?.getAttribute('data-paper') ?? null);
+      return;
+    }
+    const others = toggled.value.filter((each) => each !== Number(lane));
+    toggled.value = others.length < toggled.value.length ? others : [...others, Number(lane)];
+  };
 
   useEffect(() => {
     if (model === null) return;
@@ -59,11 +72,7 @@ export function Stage({ contents, open, found, onOpen }: Props) {
     // The list beside it does the same for the keyboard.
     // biome-ignore lint/a11y/useKeyWithClickEvents: see above
     // biome-ignore lint/a11y/noStaticElementInteractions: see above
-    <div
-      ref={host}
-      class="file-picture"
-      onClick={({ target }) => onOpen((target as Element).closest('[data-paper]')?.getAttribute('data-paper') ?? null)}
-    />
+    <div ref={host} class="file-picture" onClick={({ target }) => onClick(target as Element)} />
   );
 }
 

@@ -1,5 +1,5 @@
 /** The groups of a comparison in words, and what the picture shows of each. Pure. */
-import { labelsOf } from '../../../graph/model/paper-label.ts';
+import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
 import { onlyBeside, restsOn } from '../../../graph/model/reasons-in-words.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
 import type { CompareGroup, CompareItem } from '../../layouts/compare-layout.ts';
@@ -66,7 +66,7 @@ export function partingOf({ between }: Pick<Comparison, 'between'>): string {
 }
 
 function papersAsItems(papers: readonly Paper[]): ComparedItem[] {
-  const labels = labelsOf(papers);
+  const labels = pictureLabels(papers);
   return papers.map(({ id, year }) => ({ id, name: labels.get(id)!, year, paper: id, isSystem: false }));
 }
 

@@ -1,9 +1,10 @@
 /** What to read first of two papers, the two side by side, and the way to all papers of each group. */
-import { labelsOf } from '../../../graph/model/paper-label.ts';
-import { summaryInWords } from '../../../graph/model/summary.ts';
+import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
+import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Comparison } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
@@ -45,7 +46,7 @@ export function ComparePanel({ question, answer }: Shown<CompareQuestion, Compar
 /** Asks for the second paper, and offers those that are alike. */
 function SecondName({ first, likely }: HalfComparison) {
   const { actions } = useExplorer();
-  const labels = labelsOf(likely);
+  const labels = pictureLabels(likely);
   return (
     <>
       <WayBack />
@@ -89,6 +90,7 @@ function Sentence({ question, answer }: ComparedProps) {
       </Heading>
       {question.part === null && <Opening of={answer} />}
       <p>{says}</p>
+      <ModelNote papers={question.part === null ? answer.toRead.map(({ paper }) => paper) : answer[question.part]} />
     </>
   );
 }
@@ -170,7 +172,7 @@ function WholePart({ question, answer, part }: ComparedProps & { readonly part: 
           ))}
         </ul>
       )}
-      <PaperList papers={answer[part].map((paper) => ({ paper, says: summaryInWords(paper) ?? null }))} label={title} />
+      <PaperList papers={answer[part].map((paper) => ({ paper, says: summaryInList(paper) ?? null }))} label={title} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** The subjects of the field with their key papers, and the ways to everything as a list. */
 
-import { labelOf } from '../../../graph/model/paper-label.ts';
+import { pictureLabel } from '../../../graph/layout/picture-labels.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
@@ -36,7 +36,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
               />
               <b>{clusterName(cluster)}</b>
               <span class="muted">{printNumber(cluster.recorded)}</span>
-              <span class="subject-papers muted">{cluster.keyPapers.map(labelOf).join(', ')}</span>
+              <span class="subject-papers muted">{cluster.keyPapers.map(pictureLabel).join(', ')}</span>
             </button>
           </li>
         ))}

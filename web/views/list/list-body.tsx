@@ -1,7 +1,9 @@
 /** The actions, papers, systems or lines under a list's heading. */
+
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
 import { RemoveList } from '../../panels/lists/remove-list.tsx';
+import { ModelNote } from '../../panels/model-note.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
@@ -61,6 +63,7 @@ export function ListBody({ question, answer }: Shown<ListQuestion, ListAnswer>) 
           . <SelectAll />
         </p>
       )}
+      {readingList === null && <ModelNote papers={groups.flatMap((group) => group.papers.map(({ paper }) => paper))} />}
       {readingList === null &&
         groups
           .filter((group) => group.papers.length > 0)

@@ -1,11 +1,12 @@
 /** The ways from one paper to another: the chosen one paper by paper, the others by name. */
 import { useEffect } from 'preact/hooks';
-import { labelOf, labelsOf } from '../../../graph/model/paper-label.ts';
-import { summaryInWords } from '../../../graph/model/summary.ts';
+import { pictureLabel, pictureLabels } from '../../../graph/layout/picture-labels.ts';
+import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Paper, PathsAnswer } from '../../api/client.ts';
 import { usePaperColor } from '../../drawing/paper-color.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
@@ -24,7 +25,7 @@ import './path.css';
 export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
   const { actions } = useExplorer();
   const [older, newer] = inTime(answer);
-  const labels = labelsOf(papersOnWays(answer));
+  const labels = pictureLabels(papersOnWays(answer));
   useEffect(() => {
     chosenWay.value = 0;
   }, [answer]);
@@ -36,14 +37,14 @@ export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
         How did{' '}
         <NameField
           label="The older paper"
-          value={labelOf(older)}
+          value={pictureLabel(older)}
           choose={(name) => actions.ask(pathOf(name, newer.id))}
         />{' '}
         lead to{' '}
         <span class="unbroken">
           <NameField
             label="The newer paper"
-            value={labelOf(newer)}
+            value={pictureLabel(newer)}
             choose={(name) => actions.ask(pathOf(older.id, name))}
           />
           ?
@@ -61,7 +62,7 @@ export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
           </ol>
           {!answer.isDirect && (
             <p class="muted">
-              {labelOf(newer)} does not cite {labelOf(older)} itself.
+              {pictureLabel(newer)} does not cite {pictureLabel(older)} itself.
             </p>
           )}
         </>
@@ -69,12 +70,13 @@ export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
       <h3 class="next-title">Ask next</h3>
       <p class="ask-next">
         <button type="button" class="link-button" onClick={() => actions.ask(stemmaOf([older.id]))}>
-          What else builds on {labelOf(older)}
+          What else builds on {pictureLabel(older)}
         </button>
         <button type="button" class="link-button" onClick={() => actions.ask(compareOf(older.id, newer.id))}>
           What both rest on
         </button>
       </p>
+      <ModelNote papers={answer.papers} />
     </>
   );
 }
@@ -138,14 +140,14 @@ function WayPaper({ paper, name }: { readonly paper: Paper; readonly name: strin
       <button type="button" class="paper-button" dir="auto" onClick={() => actions.openPaper(paper.id)}>
         <b>{name}</b> <span class="muted">{paper.year}</span>
       </button>
-      {paper.adds !== undefined && <p dir="auto">{summaryInWords(paper)}</p>}
+      {paper.adds !== undefined && <p dir="auto">{summaryInList(paper)}</p>}
     </li>
   );
 }
 
 /** Without a chain of citations, what joins the two whatever the direction. */
 function NoWay({ answer: { connectors } }: { readonly answer: PathsAnswer }) {
-  const joining = connectors.map(({ paper }) => ({ paper, says: summaryInWords(paper) ?? null }));
+  const joining = connectors.map(({ paper }) => ({ paper, says: summaryInList(paper) ?? null }));
   return (
     <>
       <p>No chain of citations leads from one to the other.</p>

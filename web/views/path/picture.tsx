@@ -1,5 +1,5 @@
 /** The ways from one paper to another, time from left to right; on a phone from top to bottom. */
-import { labelsOf } from '../../../graph/model/paper-label.ts';
+import { pictureLabels, pictureTitle } from '../../../graph/layout/picture-labels.ts';
 import type { PathsAnswer } from '../../api/client.ts';
 import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
 import { measureText } from '../../drawing/measure.ts';
@@ -8,7 +8,6 @@ import type { Size } from '../../drawing/use-size.ts';
 import { type PathScene, pathLayout, pathLineHeight } from '../../layouts/path-layout.ts';
 import { outlineLineHeight, type PathOutline, pathOutline } from '../../layouts/path-outline.ts';
 import { inTime, type PathQuestion, papersOnWays, pathKind, waysOf } from '../../questions/path.ts';
-import { titleBeside } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { chosenWay } from './chosen-way.ts';
 
@@ -46,7 +45,7 @@ function nearBoth({ connectors }: PathsAnswer): readonly (readonly string[])[] {
 
 function sceneOf(answer: PathsAnswer, chains: readonly (readonly string[])[], size: Size): PathScene {
   const papers = new Map(answer.papers.map((paper) => [paper.id, paper]));
-  const labels = labelsOf(papersOnWays(answer));
+  const labels = pictureLabels(papersOnWays(answer));
   const steps = new Map(answer.steps.map((step) => [`${step.citing} ${step.cited}`, step]));
   return pathLayout(
     {
@@ -54,7 +53,10 @@ function sceneOf(answer: PathsAnswer, chains: readonly (readonly string[])[], si
       paperOf: (id) => {
         const paper = papers.get(id)!;
         const name = labels.get(id)!;
-        return { name, note: [paper.year, titleBeside(paper, name)].filter(Boolean).join(' · ') };
+        return {
+          name,
+          note: [name.endsWith(` ${paper.year}`) ? null : paper.year, pictureTitle(paper)].filter(Boolean).join(' · '),
+        };
       },
       stepOf: (newer, older) => {
         const { says = '', takes = null } = steps.get(`${newer} ${older}`) ?? {};
@@ -93,7 +95,7 @@ function Ways({ scene: { marks, lines }, chosen }: { readonly scene: PathScene; 
 }
 
 function outlineOf(answer: PathsAnswer, chains: readonly (readonly string[])[], { width }: Size): PathOutline {
-  const labels = labelsOf(papersOnWays(answer));
+  const labels = pictureLabels(papersOnWays(answer));
   return pathOutline(chains, (id) => labels.get(id)!, { width, measure: measureText(12.5, 600) });
 }
 

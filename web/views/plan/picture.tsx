@@ -1,4 +1,5 @@
 /** The plan as a family tree: the numbers of the list, years from left to right, stages as bands. */
+import { pictureTitle } from '../../../graph/layout/picture-labels.ts';
 import type { Plan } from '../../api/client.ts';
 import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
 import { measureText } from '../../drawing/measure.ts';
@@ -11,10 +12,11 @@ import { planLabels, planProgress, readingPlaces } from './plan-progress.ts';
 
 export function PlanPicture({ answer }: Shown<PlanQuestion, Plan>) {
   const hasBasis = answer.basis.length > 0;
+  const hasTakes = answer.stages.some(({ papers }) => papers.some(({ paper, takes }) => paper.shortName && takes));
   return (
     <Drawing
       label={`Study plan for ${answer.goal.text}, as a family tree`}
-      legend={`Numbers: the order to read in. ${hasBasis ? 'Small rings: not in the plan, but it rests on them. ' : ''}Under each name: what the paper takes from the one its line comes from.`}
+      legend={`Numbers: the order to read in. ${hasBasis ? 'Small rings: not in the plan, but it rests on them. ' : ''}A line comes from the paper that this one builds on most.${hasTakes ? ' Under a short name: what the paper takes from there.' : ''}`}
       draw={(size) => {
         const scene = sceneOf(answer, size);
         return { ...scene, shapes: <Shapes plan={answer} scene={scene} isNarrow={size.width < narrowBelow} /> };
@@ -28,14 +30,15 @@ function sceneOf({ stages, basis }: Plan, size: Size): PlanScene {
   const labels = planLabels({ stages, basis });
   const planned = readingPlaces({ stages });
   const toPaper = ({ paper, parent, takes }: Plan['basis'][number]): PlanPaper => {
-    return { id: paper.id, year: paper.year, parent, name: labels.get(paper.id)!, note: takes ?? '' };
+    const note = (paper.shortName === undefined ? '' : takes) || pictureTitle(paper);
+    return { id: paper.id, year: paper.year, parent, name: labels.get(paper.id)!, note };
   };
   const easier = (id: string | undefined) =>
     id === undefined ? null : `the harder original: number ${planned.get(id)} tells the same`;
   return planLayout(
     {
       stages: stages.map(({ title, papers }) => ({ title, papers: papers.map(toPaper) })),
-      basis: basis.map((each) => ({ ...toPaper(each), note: easier(each.toldBy) ?? each.takes ?? '' })),
+      basis: basis.map((each) => ({ ...toPaper(each), note: easier(each.toldBy) ?? toPaper(each).note })),
     },
     {
       ...size,

@@ -1,5 +1,5 @@
 /** How far the reader is with a plan. */
-import { labelsOf } from '../../../graph/model/paper-label.ts';
+import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
 import type { Plan } from '../../api/client.ts';
 
 export type PlannedPaper = Plan['stages'][number]['papers'][number];
@@ -56,5 +56,5 @@ export function inHours(hours: number): string {
 
 /** What each paper of the plan is called, in list and picture alike. */
 export function planLabels({ stages, basis }: Pick<Plan, 'stages' | 'basis'>): ReadonlyMap<string, string> {
-  return labelsOf([...basis, ...stages.flatMap(({ papers }) => papers)].map(({ paper }) => paper));
+  return pictureLabels([...basis, ...stages.flatMap(({ papers }) => papers)].map(({ paper }) => paper));
 }

@@ -1,6 +1,8 @@
 /** The question of a family tree with its parts, and its papers as a list, each with its reason. */
 import { type Signal, useSignal } from '@preact/signals';
+import { useState } from 'preact/hooks';
 import { Choice } from '../../panels/choice.tsx';
+import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { FetchCiters, FetchReferences } from '../../panels/growing/fetch-more.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { answerSize, leftOutAsPassing, partLookedAt, provisional } from '../../panels/papers/answer-words.ts';
@@ -14,17 +16,40 @@ import type { Answer } from '../../state/answer.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { isSystemId } from '../../state/system-id.ts';
-import { quotedBranch, whyListed } from '../../state/why-shown.ts';
+import { listedInTree } from '../../state/why-shown.ts';
 import { StemmaControls } from './stemma-controls.tsx';
+import { ThemeList } from './theme-list.tsx';
+import { TreeFilter } from './tree-filter.tsx';
 
 const tabs = ['newer', 'systems', 'older'] as const;
 const tabNames = { newer: 'What builds on it', systems: 'Systems', older: 'What it builds on' } as const;
 /** Three of them need to be short. */
 const shortNames = { newer: 'Builds on it', systems: 'Systems', older: 'It builds on' } as const;
 
+const fewPapers = 30;
+
 export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>) {
-  const chosen = useSignal<(typeof tabs)[number]>('newer');
   const order = useSignal<ListOrder>('most cited first');
+  return (
+    <>
+      <WayBack />
+      <Heading>{stemmaKind.title(question, answer)}</Heading>
+      <StemmaControls question={question} />
+      <TreeFilter question={question} />
+      <Size key={`${question.roots} ${question.way}`} question={question} answer={answer} order={order} />
+      {answer.themes === undefined ? (
+        <Papers question={question} answer={answer} order={order} />
+      ) : (
+        <ThemeList question={question} answer={answer} />
+      )}
+    </>
+  );
+}
+
+type Ordered = Shown<StemmaQuestion, Answer> & { readonly order: Signal<ListOrder> };
+
+function Papers({ question, answer, order }: Ordered) {
+  const chosen = useSignal<(typeof tabs)[number]>('newer');
   const inOrder = ordered(answer.papers, order.value);
   // Systems are cited by nobody: among the papers they would stand last.
   const papersOf = (tab: string) =>
@@ -33,22 +58,9 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
     );
   const here = tabs.filter((tab) => papersOf(tab).length > 0);
   const tab = here.find((each) => each === chosen.value) ?? here[0];
-  const papers =
-    tab === undefined
-      ? []
-      : papersOf(tab).map((each) => ({
-          paper: each.paper,
-          isListed: each.listed === true,
-          says: whyListed(answer, each),
-          quoted: quotedBranch(answer, each),
-        }));
+  const papers = tab === undefined ? [] : papersOf(tab).map((each) => listedInTree(answer, each));
   return (
     <>
-      <WayBack />
-      <Heading>{stemmaKind.title(question, answer)}</Heading>
-      <StemmaControls question={question} />
-      <Coverage question={question} answer={answer} />
-      <Size question={question} answer={answer} order={order} />
       {here.length > 1 && tab !== undefined && (
         <Tabs
           label="Papers"
@@ -80,25 +92,55 @@ function Coverage({ question: { way }, answer }: Shown<StemmaQuestion, Answer>) 
 }
 
 /** How many there are, how much of it rests on known reference lists, and whether the whole graph was looked at. */
-function Size({ question, answer, order }: Shown<StemmaQuestion, Answer> & { readonly order: Signal<ListOrder> }) {
-  const { scope } = answer;
+function Size({ question, answer, order }: Ordered) {
+  const { actions } = useExplorer();
+  const { scope, themes } = answer;
   const known = provisional(answer);
+  const ids = answer.papers.map(({ paper }) => paper.id).filter((id) => !isSystemId(id));
+  const { counts } = answer.papers[0]!.paper;
+  // The offer to fetch more is in plain view where the tree is small, or most of the citing papers are missing.
+  const [lacksMuch] = useState(
+    ids.length < fewPapers || (question.way !== 'up' && (counts.worldwide ?? 0) > 2 * counts.citations),
+  );
+  const layout = themes === undefined ? 'themes' : 'dense';
   return (
     <div class="answer-size muted">
       <p>
-        {answerSize(answer)},{' '}
-        <Choice
-          label="Order of the list"
-          value={order.value}
-          options={listOrders.map((each) => [each, each] as const)}
-          choose={(next) => {
-            order.value = next;
-          }}
-        />
-        <SelectAll />
+        {answerSize(answer)}
+        {themes === undefined ? (
+          <>
+            ,{' '}
+            <Choice
+              label="Order of the list"
+              value={order.value}
+              options={listOrders.map((each) => [each, each] as const)}
+              choose={(next) => {
+                order.value = next;
+              }}
+            />
+          </>
+        ) : (
+          ` in ${themes.filter(({ isMinor, papers }) => !isMinor && !papers.every(isSystemId)).length} lines of work.`
+        )}
       </p>
-      <InPassing question={question} answer={answer} />
-      {known !== null && <p>{known}</p>}
+      <p class="tree-actions">
+        {answer.hasThemes && (
+          <button type="button" class="link-button" onClick={() => actions.ask({ ...question, layout })}>
+            {layout === 'themes' ? 'Show by themes' : 'Show as one tree'}
+          </button>
+        )}
+        <SelectAll />
+        <CopyBibtex ids={ids} name="BibTeX of all" isLink />
+      </p>
+      {lacksMuch && <Coverage question={question} answer={answer} />}
+      {(!lacksMuch || known !== null || question.passing || leftOutAsPassing(answer) !== null) && (
+        <details open={question.passing}>
+          <summary>What is counted</summary>
+          {!lacksMuch && <Coverage question={question} answer={answer} />}
+          <InPassing question={question} answer={answer} />
+          {known !== null && <p>{known}</p>}
+        </details>
+      )}
       {scope !== null && <p title={scope.reason}>{partLookedAt(scope)}</p>}
     </div>
   );
@@ -122,7 +164,8 @@ function InPassing({ question, answer }: Shown<StemmaQuestion, Answer>) {
 
 function Nothing({ question }: { readonly question: StemmaQuestion }) {
   const { actions } = useExplorer();
-  const { from, to, way } = question;
+  const { from, to, way, about } = question;
+  if (about !== '') return <p>No paper of this tree is about “{about}”.</p>;
   const hasYears = from !== null || to !== null;
   return (
     <>

@@ -1,8 +1,9 @@
 /** The papers of a story in order, and the other stories of the field. */
-import { summaryInWords } from '../../../graph/model/summary.ts';
+import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Story } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
@@ -20,8 +21,8 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
   const ids = answer.papers.map(({ id }) => id);
   const papers = answer.papers.map((paper) => ({
     paper,
-    says:
-      [reasonsOf(answer, paper.id)[0], summaryInWords(paper)].filter((part) => part !== undefined).join('. ') || null,
+    // The picture has the steps; they stand here only for a paper without a summary.
+    says: summaryInList(paper) ?? reasonsOf(answer, paper.id)[0] ?? null,
   }));
   const others = clusters.value.filter(({ number }) => number !== question.of);
   return (
@@ -43,6 +44,7 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
             <SelectAll ids={ids} />
           </p>
           <PaperList papers={papers} label="Papers of the story" />
+          <ModelNote papers={answer.papers} />
         </>
       )}
       {others.length > 0 && (

@@ -1,5 +1,5 @@
 /** A story from top to bottom: years, the main path with its key routes, and beside each paper the reason for its step. */
-import { labelsOf } from '../../../graph/model/paper-label.ts';
+import { pictureLabels, pictureTitle } from '../../../graph/layout/picture-labels.ts';
 import type { Story } from '../../api/client.ts';
 import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
 import { measureText } from '../../drawing/measure.ts';
@@ -8,7 +8,6 @@ import type { Size } from '../../drawing/use-size.ts';
 import { storyLanes, storyLayout } from '../../layouts/story-layout.ts';
 import { cutText, wrapText } from '../../layouts/wrap-text.ts';
 import { type StoryQuestion, storyKind } from '../../questions/story.ts';
-import { titleBeside } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { reasonsOf } from './reasons.ts';
 import './story.css';
@@ -34,13 +33,13 @@ function draw(story: Story, { width, height }: Size, colorOf: (id: string) => st
   );
   const textX = left + laneWidth * Math.max(0, ...lanes.values()) + 20;
   const room = width - textX - 18;
-  const labels = labelsOf(papers);
+  const labels = pictureLabels(papers);
   const [measureName, measureNote] = [measureText(14.5, 600), measureText(13)];
   const rows = papers.map((paper) => {
     const label = labels.get(paper.id)!;
     const name = cutText(label.includes('…') ? paper.title : label, room, measureName);
     const beside = room - measureName(name) - 10;
-    const title = label.includes('…') || beside < 120 ? '' : cutText(titleBeside(paper, label), beside, measureNote);
+    const title = label.includes('…') || beside < 120 ? '' : cutText(pictureTitle(paper), beside, measureNote);
     const reasons = reasonsOf(story, paper.id).flatMap((reason) => wrapText(reason, room, measureNote, 3));
     return { id: paper.id, year: paper.year, name, title, reasons, height: lineHeight * (1 + reasons.length) };
   });

@@ -11,7 +11,7 @@ import { studyHours } from '../../../lineage/study/study-order.ts';
 import { ofTopic, standingFor } from '../../../lineage/study/topic-choice.ts';
 import type { Topic } from '../../../lineage/topics/topic.ts';
 import { labelOf, labelsOf } from '../../../model/paper-label.ts';
-import { summaryInWords } from '../../../model/summary.ts';
+import { summaryInList } from '../../../model/summary.ts';
 import type { System } from '../../../model/system.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
@@ -74,12 +74,12 @@ export async function compareSubjects(
     systems: built,
     readFirst: papers.id(Math.min(...both)),
     toRead: reading.map(({ paper, insteadOf }) => {
-      const adds = summaryInWords(papers.paper(paper)) ?? '';
+      const adds = summaryInList(papers.paper(paper)) ?? '';
       const easier = insteadOf === undefined ? '' : `Easier to read than ${labelOf(papers.paper(insteadOf))}.`;
       return {
         paper: papers.paper(paper),
         hours: studyHours(facts, paper),
-        why: [adds === '' ? '' : `${adds}.`, easier].filter((part) => part !== '').join(' '),
+        why: [adds === '' ? '' : adds.replace(/\.?$/, '.'), easier].filter((part) => part !== '').join(' '),
       };
     }),
     papers: typicalPapers,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { answerNotes, namedTexts } from '../../../../cli/text/answer-text.ts';
-import { openEngine } from '../../../../graph/index.ts';
+import { answerOf, ask, openEngine } from '../../../../graph/index.ts';
 import { pictureLabel, pictureTitle } from '../../../../graph/layout/picture-labels.ts';
 import { citation, storedPaper } from '../../../support/store-fixtures.ts';
 import { directions, themedField } from '../../../support/themed-field.ts';
@@ -80,4 +80,44 @@ it.each([
 ])('labels %o in a picture as "%s", beside "%s"', (fields, label, title) => {
   const paper = { id: 'x', year: 2000, authors: [], ...fields };
   expect([pictureLabel(paper), pictureTitle(paper)]).toEqual([label, title]);
+});
+
+describe('narrowing by words', () => {
+  const idsOf = ({ papers }) => papers.map(({ paper }) => paper.id).sort();
+  const flows = Array.from({ length: 8 }, (_, at) => `x:flow${at}`);
+
+  it('leaves the papers about them, in a tree and in a lineage, and counts no others', async () => {
+    const engine = openEngine({ store: await storeWith(themedField()) });
+    const query = { ids: ['x:root'], direction: 'descendants', about: 'Gradient flow' };
+    const tree = await engine.stemma(query);
+    expect(idsOf(tree)).toEqual(flows);
+    expect(tree).toMatchObject({ truncated: null, inPassing: 0 });
+    expect(idsOf(await engine.lineage(query))).toEqual(flows);
+  });
+
+  it('walks on through papers that do not fit', async () => {
+    const { papers } = await treeOf(themedField(), { about: 'cats' });
+    expect(papers).toHaveLength(15);
+    expect(papers.find(({ paper }) => paper.id === 'x:cat0').parent).toBeNull();
+  });
+
+  it('takes the name of an author', async () => {
+    expect(idsOf(await treeOf(themedField(), { about: 'Cruz' }))).toEqual(['x:ampere2', 'x:flow2', 'x:traffic2']);
+  });
+
+  it('says so when nothing is left', async () => {
+    expect(answerNotes(await treeOf(themedField(), { about: 'cooking' }), {})).toContain('is about "cooking"');
+  });
+
+  it('answers a question for the influence on a topic, while a path may still end in one', async () => {
+    const engine = openEngine({ store: await storeWith(themedField()) });
+    const root = '"Polar factorization of vector fields"';
+    const { question, answer } = answerOf(
+      await ask(engine, `How did ${root} influence gradient flows?`, { thisYear: 2026 }),
+    );
+    expect(question).toMatchObject({ ask: 'descendants', about: 'gradient flows' });
+    expect(idsOf(answer)).toEqual(flows);
+    const path = answerOf(await ask(engine, `What connects ${root} and gradient flows?`, { thisYear: 2026 }));
+    expect(path.question.ask).toBe('path');
+  });
 });
