@@ -16,7 +16,12 @@ export function describeReport(report: IngestReport): string {
     for (const warning of list.warnings) lines.push(`${list.title}: ${warning}`);
   }
   lines.push(...(report.topics ?? []).map(describeTopic), describeGraph(report));
-  lines.push(...describeCorrections(report), ...describeLeft(report.left), ...describePdfs(report), ...describeKeys(report));
+  lines.push(
+    ...describeCorrections(report),
+    ...describeLeft(report.left),
+    ...describePdfs(report),
+    ...describeKeys(report),
+  );
   for (const list of report.lists) lines.push(...describeList(list));
   for (const { topic } of report.topics ?? []) lines.push(`What to read first: stemma plan ${quoted(topic)}`);
   return printable(`${lines.join('\n')}\n`);

@@ -33,6 +33,7 @@ import { clusterSubject } from '../engine/names/cluster-subject.ts';
 import { typicalPaper } from '../engine/names/topic-papers.ts';
 import { searchPathMethods } from '../lineage/main-path/search-path-count.ts';
 import type { LineageDirection } from '../model/citation.ts';
+import { treeRoots } from '../model/tree-roots.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion, type QuestionDefinition } from './definition.ts';
 import { mostCitedQuestion } from './most-cited.ts';
@@ -66,7 +67,7 @@ const definitions = {
     conflict: yearsInOrder,
     answer: lineage,
     handle: async ({ of, ...query }, { engine, subject, signal }) =>
-      engine.lineage({ ...query, ids: (await subject(of)).papers }, signal),
+      engine.lineage({ ...query, ids: treeRoots(await subject(of), query.direction) }, signal),
     say: sayWalk,
     http: '/api/lineage?of=Paxos&depth=1',
     command: { arguments: ['of'], examples: ['Paxos --depth 1 --from 2010'] },
@@ -83,7 +84,7 @@ const definitions = {
     conflict: yearsInOrder,
     answer: stemma,
     handle: async ({ of, ...query }, { engine, subject, signal }) =>
-      engine.stemma({ ...query, ids: (await subject(of)).papers }, signal),
+      engine.stemma({ ...query, ids: treeRoots(await subject(of), query.direction) }, signal),
     say: sayWalk,
     http: '/api/tree?of=Paxos',
     command: { arguments: ['of'], examples: ['Paxos --depth 1', 'Raft --up', 'Dynamo --about "key-value stores"'] },

@@ -9,6 +9,7 @@ import type { Question, QuestionOf } from '../answers/question.ts';
 import type { PrerequisitesAnswer, SimilarAnswer } from '../answers/reading.ts';
 import type { Story } from '../answers/story.ts';
 import type { Plan } from '../answers/study.ts';
+import { treeRoots } from '../model/tree-roots.ts';
 import type { Page } from '../store/graph-store.ts';
 import type { Engine, Opened } from './engine.ts';
 import { AuthorNames } from './names/author-names.ts';
@@ -110,7 +111,10 @@ async function lineage(
   signal: AbortSignal | undefined,
 ): Promise<Lineage> {
   const only = by === undefined && list === undefined ? null : await onlyPapers(engine, { by, list });
-  return engine.lineage({ ids: of.papers, direction, ...walk, ...(only === null ? {} : { only: [...only] }) }, signal);
+  return engine.lineage(
+    { ids: treeRoots(of, direction), direction, ...walk, ...(only === null ? {} : { only: [...only] }) },
+    signal,
+  );
 }
 
 type Keep = (paper: Pick<Paper, 'id' | 'year'>) => boolean;
