@@ -24,6 +24,7 @@ export const contents: readonly Section[] = [
     pages: [
       { name: 'ask', label: 'Ask in your own words' },
       { name: 'learn-a-topic', label: 'Learn a topic' },
+      { name: 'fetch-a-topic', label: 'Start from a topic' },
       { name: 'grow', label: 'Start from one paper' },
       { name: 'pdfs', label: 'Read your PDFs' },
       { name: 'explore-a-field', label: 'Explore a field' },

@@ -52,7 +52,7 @@ function readingsOf(words: readonly Word[], qualifiers: Qualifiers): Reading[] {
           ...(and === undefined ? {} : { and }),
           ...(rule.isInfluence && { isInfluence: rule.isInfluence }),
           ...(rule.kinds === undefined ? {} : { kinds: rule.kinds }),
-          ...(rule.isLoose && { isLoose: true }),
+          ...(rule.isLoose && { isLoose: rule.isLoose }),
           qualifiers: { ...rule.implies, ...(by === undefined ? {} : { by }), ...qualifiers },
         },
       ];
