@@ -8,6 +8,8 @@ export function sayQuestion(question: Question): string {
     case 'plan':
       return `How do I learn ${name(question.of)}${time(question)}?`;
     case 'path':
+      // "Lead to" a topic asks for the descendants that are about it.
+      if (question.and.kind === 'topic') return `How did we get from ${name(question.of)} to ${name(question.and)}?`;
       return `How did ${name(question.of)} lead to ${name(question.and)}?`;
     case 'compare':
       return `How do ${name(question.of)} and ${name(question.and)} differ?`;

@@ -3,6 +3,7 @@ import { Client, InMemoryTransport } from '@modelcontextprotocol/client';
 import request from 'supertest';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readConfig } from '../../app/config.ts';
+import { addGrowthTools } from '../../cli/mcp/growth-tools.ts';
 import { createMcpServer } from '../../cli/mcp/mcp-server.ts';
 import { createProgram } from '../../cli/program/program.ts';
 import { testServer } from '../api/test-server.ts';
@@ -47,7 +48,11 @@ describe.each(releases)('of release %s', (release) => {
   if (tools.length > 0) {
     it('every MCP tool is still there', async () => {
       const [near, far] = InMemoryTransport.createLinkedPair();
-      await createMcpServer((await testServer()).engine, '0').connect(far);
+      const { engine } = await testServer();
+      const server = createMcpServer(engine, '0');
+      // The tools are only listed, so they need no settings and no stores.
+      addGrowthTools(server, engine, {}, {});
+      await server.connect(far);
       const client = new Client({ name: 'test', version: '1' });
       await client.connect(near);
       onTestFinished(() => client.close());

@@ -50,6 +50,8 @@ function rankOf(words: readonly string[], query: string, paper: CountedPaper): R
   const otherWords = inTitle.length === words.length ? [] : wordsBesideTitle(paper);
   const missing = words.filter((word) => !inTitle.includes(word) && !beginsOneOf(word, otherWords)).length;
   const namePlace = names.indexOf(query);
+  // Among papers that have only some words of "is Raft fast", Raft itself comes first.
+  const isNamedInPart = missing > 0 && names.some((name) => words.includes(name));
   return {
     tier: tierOf({
       query,
@@ -61,7 +63,7 @@ function rankOf(words: readonly string[], query: string, paper: CountedPaper): R
       missing,
     }),
     missing,
-    namePlace: namePlace < 0 ? names.length : namePlace,
+    namePlace: isNamedInPart ? -1 : namePlace < 0 ? names.length : namePlace,
     wholeWords,
   };
 }

@@ -65,7 +65,7 @@ function citedBeyondChance(graph: CitationGraph, facts: PaperFacts, { members, b
       for (const cited of referencesOf(graph, member)) votes.add(cited, weight * emphasis(facts, member, cited));
     }
     // A topic that is most of the collection has no background to stand out from.
-    const chance = ((1 - breadth) * voters) / countCiting(graph);
+    const chance = (Math.min(1, 2 * (1 - breadth)) * voters) / countCiting(graph);
     const { weights } = votes;
     for (const paper of votes.papers) {
       weights[paper] = isWork(facts, paper) ? Math.max(0, weights[paper]! - chance * timesCited(graph, paper)) : 0;

@@ -39,7 +39,8 @@ export function topicFit(graph: CitationGraph, match: WordMatch): TopicFit {
     (second > 0.999 ||
       (together.length > 2 && together.every((count) => count > 0)) ||
       (best >= minCoverage.best && third >= minCoverage.third && together.some((count) => count > 1)));
-  return { mentions, fit: isDescription ? 'description' : best >= minCoverage.near ? 'near' : 'none' };
+  const isNear = best >= minCoverage.near || together.some((count) => count >= minMentions[0]);
+  return { mentions, fit: isDescription ? 'description' : isNear ? 'near' : 'none' };
 }
 
 function countMentions(graph: CitationGraph, { papers, inHead }: Postings): number {

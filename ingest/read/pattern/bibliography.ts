@@ -77,7 +77,7 @@ function groupOf({ block }: ListRecord): string {
 function printedText({ slots }: ListRecord): string {
   const last = slots.findLastIndex(({ mark, text }) => mark !== 'link' && /[\p{L}\d]/u.test(text));
   const isLabel = (text: string, at: number) => at > last && wordsOf(text).length < 4 && !/\d/.test(text);
-  return textOf(slots.filter(({ text }, at) => !isLabel(text, at))).replace(/[\s[(|]+$/, '');
+  return textOf(slots.filter(({ text }, at) => !isLabel(text, at))).replace(/(?<![\s[(|])[\s[(|]+$/, '');
 }
 
 function italicsOf(content: Content): string[] {

@@ -23,7 +23,7 @@ export function readFields(written: string): { readonly fields: Fields; readonly
   const [key = '', name = ''] = /^([^:：]{2,20})[:：]/.exec(written) ?? [];
   const text = tidy(withoutIdentifiers(written.slice(otherField.test(name) ? key.length : 0)));
   if (!hasWords(text)) return { fields: noFields, rest: hasWords(written) ? '' : written };
-  const bare = text.replace(/^[\s,.;:|–—-]+|[\s,;:|[(“"–—-]+$/g, '');
+  const bare = text.replace(/^[\s,.;:|–—-]+/, '').replace(/(?<![\s,;:|[(“"–—-])[\s,;:|[(“"–—-]+$/, '');
   const cited = citedIn(bare.replace(/^see(?: also)? /i, ''));
   if (cited !== null && !isVenueName(undated(bare))) return { fields: { ...cited, venue: null }, rest: '' };
   const tail = tailIn(text) ?? beforeEtAl(text);
@@ -35,7 +35,7 @@ export function readFields(written: string): { readonly fields: Fields; readonly
 
 function tailIn(text: string): (Fields & { readonly length: number }) | null {
   const tail = readTail(
-    `,${text.replace(/^[\s,]*edited(?= by)|^[\s\])|”"]+/, (signs) => ' '.repeat(signs.length)).replace(/[\s[(|]+$/, '')}`,
+    `,${text.replace(/^[\s,]*edited(?= by)|^[\s\])|”"]+/, (signs) => ' '.repeat(signs.length)).replace(/(?<![\s[(|])[\s[(|]+$/, '')}`,
   );
   if (tail === null) return null;
   const { authors, year, venue, hasMoreAuthors } = tail;

@@ -5,6 +5,7 @@ import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import type { PlanTree } from '../../../lineage/study/plan-tree.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { NumberedPapers } from '../../papers/numbered-papers.ts';
+import { measuredReason } from '../../papers/why-descent.ts';
 
 interface PlanOnGraph {
   readonly graph: CitationGraph;
@@ -31,10 +32,11 @@ export class PlanOrigins {
   }
 
   of(paper: number): Pick<Plan['basis'][number], 'parent' | 'takes'> {
-    const { papers, tree } = this.#plan;
+    const { graph, facts, papers, tree } = this.#plan;
     const origin = tree.origins.get(paper);
     if (origin === undefined) return { parent: null, takes: null };
     const parent = papers.id(origin.parent);
-    return { parent, takes: this.#taken.get(`${papers.id(paper)} ${parent}`) ?? null };
+    const stated = this.#taken.get(`${papers.id(paper)} ${parent}`);
+    return { parent, takes: stated ?? measuredReason(graph, facts, [paper, origin.parent], origin.score) };
   }
 }

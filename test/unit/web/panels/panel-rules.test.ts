@@ -149,7 +149,7 @@ describe('words about an answer', () => {
       null,
       'extends root: with logs',
       'root extends it: with logs',
-      '3 references are shared',
+      'cites root',
     ]);
     const deeper = item('deeper', 'near', { why: 'the titles are alike' });
     expect(whyListed(answer([...papers, deeper]), deeper)).toBe('shown under near: the titles are alike');
