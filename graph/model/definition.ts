@@ -20,16 +20,17 @@ const undefining =
 export function findDefinition(text: string, term: string): { sentence: string; rank: number } | undefined {
   const words = term.replace(/s$/, '').match(/[\p{L}\p{N}]+/gu);
   if (words === null) return undefined;
-  const name = `${words.join('[^\\p{L}\\p{N}]{0,3}')}(?:e?s)?`;
+  // Unicode classes would take longer to compile than to match all abstracts.
+  const name = `${words.join('\\W{0,3}')}(?:e?s)?`;
   const head = '(?: (?:systems?|proteins?|methods?|models?|techniques?|algorithms?|loci))?';
   const subject = `^(?:(?:an?|the) )?(?:${name}(?: \\([^()]{1,90}\\))?|[^,;:()]{1,90} \\(${name}\\))${head},? `;
   const patterns = [
     `${subject}${definers[0]}`,
     `${subject}${definers[1]}`,
     `\\b(?:present|introduce|propose|describe)d? (?:the )?${name}(?: \\([^()]{1,60}\\))?(?:[,:]| ?[-–—]) ?an? `,
-    `\\b(?:called|termed|named|known as|we call) (?:the )?["“]?${name}(?![\\p{L}\\p{N}])`,
+    `\\b(?:called|termed|named|known as|we call) (?:the )?["“]?${name}(?![\\wÀ-ž])`,
     `${subject}${definers[2]}`,
-  ].map((pattern) => new RegExp(pattern, 'iu'));
+  ].map((pattern) => new RegExp(pattern, 'i'));
   const sentences = wholeSentences(text).filter((each) => each.toLowerCase().includes(words[0].toLowerCase()));
   for (const [rank, pattern] of patterns.entries()) {
     const isIntroduction = rank === 2 || rank === 3;

@@ -8,7 +8,7 @@ import { wosExport } from '../support/made-exports.ts';
 import { sheetOf, workbookOf } from '../support/office-files.ts';
 import { runCli } from '../support/run-cli.ts';
 import { type Served, serve } from './served.ts';
-import { box, expect, open, picture, ready, rows, test, tray } from './support.ts';
+import { box, expect, open, picture, ready, test, tray } from './support.ts';
 
 let home: string;
 let server: Served;
@@ -61,7 +61,7 @@ test('a dropped Web of Science export gives clusters, a family tree and BibTeX',
 
   await box(page).fill('what builds on 10.4321/made.0');
   await box(page).press('Enter');
-  await expect(rows(page).filter({ hasText: /tidal/ }).first()).toBeVisible();
+  await expect(page.locator('.theme').filter({ hasText: /tidal/ }).first()).toBeVisible();
   await ready(page);
   await picture(page, 'database-export');
 

@@ -72,10 +72,10 @@ function toText({ title, abstract, print }: StoredPaper): GroupText {
 /** Capitalizes the words of a phrase that are names: by how sentences of the texts write them, else by the dictionary. */
 export function withProperNames(phrase: string, texts: readonly GroupText[]): string {
   const prose = texts.map(({ title, abstract }) => `${isTitleCase(title) ? '' : title}. ${abstract ?? ''}`).join('. ');
+  const midSentence = prose.match(/(?<=[\p{L},][ –-])\p{L}{3,}/gu) ?? [];
   return phrase.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
     const capitalized = word[0]!.toUpperCase() + word.slice(1);
-    const count = (spelling: string): number =>
-      prose.match(new RegExp(`(?<=[\\p{L},][ –-])${spelling}(?!\\p{L})`, 'gu'))?.length ?? 0;
+    const count = (spelling: string): number => midSentence.filter((each) => each === spelling).length;
     const [upper, lower] = [count(capitalized), count(word)];
     const isName = isOrdinaryWord(word) ? upper > 1 + 4 * lower : upper >= lower;
     return isName ? capitalized : word;
