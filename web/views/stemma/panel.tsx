@@ -1,6 +1,5 @@
 /** The question of a family tree with its parts, and its papers as a list, each with its reason. */
 import { type Signal, useSignal } from '@preact/signals';
-import { useState } from 'preact/hooks';
 import { Choice } from '../../panels/choice.tsx';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { FetchCiters, FetchReferences } from '../../panels/growing/fetch-more.tsx';
@@ -26,8 +25,6 @@ const tabNames = { newer: 'What builds on it', systems: 'Systems', older: 'What 
 /** Three of them need to be short. */
 const shortNames = { newer: 'Builds on it', systems: 'Systems', older: 'It builds on' } as const;
 
-const fewPapers = 30;
-
 export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>) {
   const order = useSignal<ListOrder>('most cited first');
   return (
@@ -36,7 +33,7 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
       <Heading>{stemmaKind.title(question, answer)}</Heading>
       <StemmaControls question={question} />
       <TreeFilter question={question} />
-      <Size key={`${question.roots} ${question.way}`} question={question} answer={answer} order={order} />
+      <Size question={question} answer={answer} order={order} />
       {answer.themes === undefined ? (
         <Papers question={question} answer={answer} order={order} />
       ) : (
@@ -97,11 +94,6 @@ function Size({ question, answer, order }: Ordered) {
   const { scope, themes } = answer;
   const known = provisional(answer);
   const ids = answer.papers.map(({ paper }) => paper.id).filter((id) => !isSystemId(id));
-  const { counts } = answer.papers[0]!.paper;
-  // The offer to fetch more is in plain view where the tree is small, or most of the citing papers are missing.
-  const [lacksMuch] = useState(
-    ids.length < fewPapers || (question.way !== 'up' && (counts.worldwide ?? 0) > 2 * counts.citations),
-  );
   const layout = themes === undefined ? 'themes' : 'dense';
   return (
     <div class="answer-size muted">
@@ -132,11 +124,10 @@ function Size({ question, answer, order }: Ordered) {
         <SelectAll />
         <CopyBibtex ids={ids} name="BibTeX of all" isLink />
       </p>
-      {lacksMuch && <Coverage question={question} answer={answer} />}
-      {(!lacksMuch || known !== null || question.passing || leftOutAsPassing(answer) !== null) && (
+      <Coverage question={question} answer={answer} />
+      {(known !== null || question.passing || leftOutAsPassing(answer) !== null) && (
         <details open={question.passing}>
           <summary>What is counted</summary>
-          {!lacksMuch && <Coverage question={question} answer={answer} />}
           <InPassing question={question} answer={answer} />
           {known !== null && <p>{known}</p>}
         </details>
