@@ -246,9 +246,10 @@ test('a paper says what it takes from whom, and a system stands where it was bui
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^@\w+\{decandia2007/);
 });
 
-test('one click shows the papers that are cited only in passing', async ({ page }) => {
+test('the papers that are cited only in passing are shown on request', async ({ page }) => {
   await open(page, `/?stemma=${paxos}&way=up&depth=1`);
   const before = await rows(page).count();
+  await page.getByText('What is counted').click();
   await page.getByRole('button', { name: 'Show them' }).click();
   await expect.poll(() => rows(page).count()).toBeGreaterThan(before);
   await page.getByRole('button', { name: 'Hide them' }).click();

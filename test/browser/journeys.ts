@@ -117,7 +117,14 @@ export const journeys: readonly Journey[] = [
     walk: (hand, page) => hand.choose(button(page, 'How the field developed')),
     async arrive(page) {
       await expect(heading(page, /^How did.*develop/)).toBeFocused();
-      const years = (await rows(page).locator('.paper-row > .muted:nth-of-type(2)').allTextContents()).map(Number);
+      // The year follows the name, or is part of a label such as "Kessler 1995".
+      const years = await rows(page).evaluateAll((all) =>
+        all.map((row) => {
+          const beside = row.querySelector('.paper-row > .muted:not(.paper-says)')!.textContent!;
+          return Number((/\d{4}/.exec(beside) ?? /\d{4}$/.exec(row.querySelector('b')!.textContent!))?.[0]);
+        }),
+      );
+      expect(years).not.toContain(Number.NaN);
       expect(years.length).toBeGreaterThan(5);
       expect(years).toEqual(years.toSorted((a, b) => a - b));
       await expect(page.locator('.drawing [data-paper]')).toHaveCount(years.length);
