@@ -52,6 +52,7 @@ test('one DOI in the box leads to a tree that grows, a plan and BibTeX', async (
   expect({ url: page.url(), picture: await page.locator('.map').getAttribute('data-drawn') }).toEqual(before);
   expect(await violations(page)).toEqual([]);
 
+  await page.getByRole('button', { name: 'Show as one tree' }).click();
   await row(page, `doi:${cong}`).getByRole('button').first().click();
   await expect(panel(page).getByText('from the abstract')).toBeVisible();
   await panel(page).getByRole('button', { name: 'Fetch references' }).click();

@@ -20,6 +20,7 @@ import {
   suggestions,
   test,
   tray,
+  yearsOfRows,
 } from './support.ts';
 
 test('what builds on Paxos: from the search box to the BibTeX of all of it', async ({ page }) => {
@@ -176,9 +177,11 @@ test('the parts of a question can be changed', async ({ page }) => {
   await page.getByLabel('Years').selectOption('Since 2000');
   await expect(page).toHaveURL(/way=up&depth=3&from=2000/);
   await ready(page);
-  const years = await rows(page).locator('.paper-row > .muted:nth-of-type(2)').allTextContents();
+  await page.getByRole('button', { name: 'Show as one tree' }).click();
+  await expect(rows(page).first()).toBeVisible();
+  const years = await yearsOfRows(page);
   expect(years.length).toBeGreaterThan(5);
-  for (const year of years) expect(Number(year.replace('★', ''))).toBeGreaterThanOrEqual(2000);
+  for (const year of years) expect(year).toBeGreaterThanOrEqual(2000);
 });
 
 test('every line of a reading list is there, with what became of it and why', async ({ page, request }) => {
@@ -207,7 +210,8 @@ test('a question in words is answered as it was understood, and a missing paper 
   await expect(page).toHaveURL(/stemma=.*from=2015/);
   await box(page).fill('attention is all you need');
   await expect(page.locator('.search-foot')).toContainText('“attention is all you need” is not in this graph.');
-  await expect(suggestions(page)).toHaveCount(0);
+  // Search hits are offered, but no question about another paper.
+  await expect(suggestions(page)).toHaveText([/visual attention/, /visual attention/]);
   await expect(page.getByRole('button', { name: 'Add it' })).toBeVisible();
   await box(page).fill('what hates paxos?');
   await expect(page.locator('.search-foot')).toContainText('not a question that Stemma knows');

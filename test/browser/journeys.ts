@@ -1,6 +1,6 @@
 /** The twelve journeys for which people come, on any field. One step is one thing chosen or one text given. */
 import { type Download, expect, type Locator, type Page } from '@playwright/test';
-import { clocks, column, panel, paxos, raft, ready, row, rows, tray } from './support.ts';
+import { clocks, column, panel, paxos, raft, ready, row, rows, tray, yearsOfRows } from './support.ts';
 
 export interface NamedPaper {
   readonly id: string;
@@ -117,13 +117,7 @@ export const journeys: readonly Journey[] = [
     walk: (hand, page) => hand.choose(button(page, 'How the field developed')),
     async arrive(page) {
       await expect(heading(page, /^How did.*develop/)).toBeFocused();
-      // The year follows the name, or is part of a label such as "Kessler 1995".
-      const years = await rows(page).evaluateAll((all) =>
-        all.map((row) => {
-          const beside = row.querySelector('.paper-row > .muted:not(.paper-says)')!.textContent!;
-          return Number((/\d{4}/.exec(beside) ?? /\d{4}$/.exec(row.querySelector('b')!.textContent!))?.[0]);
-        }),
-      );
+      const years = await yearsOfRows(page);
       expect(years).not.toContain(Number.NaN);
       expect(years.length).toBeGreaterThan(5);
       expect(years).toEqual(years.toSorted((a, b) => a - b));

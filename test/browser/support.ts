@@ -97,3 +97,12 @@ export async function saved(page: Page, way: string): Promise<string> {
 }
 
 export { expect };
+
+/** The year of each listed paper. It follows the name, or is part of a label such as "Kessler 1995". */
+export const yearsOfRows = (page: Page) =>
+  rows(page).evaluateAll((all) =>
+    all.map((item) => {
+      const beside = item.querySelector('.paper-row > .muted:not(.paper-says)')!.textContent!;
+      return Number((/\d{4}/.exec(beside) ?? /\d{4}$/.exec(item.querySelector('b')!.textContent!))?.[0]);
+    }),
+  );

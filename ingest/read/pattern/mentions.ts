@@ -123,7 +123,11 @@ function readPaper(
   if (byline !== null) reading = withFields(reading, { ...noFields, year: yearIn(words.rest.slice(0, 200)) });
   if (title === null) reading = untitledCitation(text) ?? reading;
   return {
-    mention: { ...reading, links, text: slots[at]?.mark === 'link' ? '' : text.replace(/(?<![\s[\](),|])[\s[\](),|]{2,}$/, '') },
+    mention: {
+      ...reading,
+      links,
+      text: slots[at]?.mark === 'link' ? '' : text.replace(/(?<![\s[\](),|])[\s[\](),|]{2,}$/, ''),
+    },
     ...words,
   };
 }
