@@ -46,7 +46,9 @@ test('a topic typed as a question leads to its plan and BibTeX in a workspace of
   await picture(page, 'topic-progress');
   await page.waitForURL(/\/w\/optimal-transport\/\?plan=optimal/, job);
   await ready(page);
-  await expect(column(page).getByRole('heading', { level: 2 })).toHaveAccessibleName(/^Study plan for optimal transport/);
+  await expect(column(page).getByRole('heading', { level: 2 })).toHaveAccessibleName(
+    /^Study plan for optimal transport/,
+  );
   await picture(page, 'topic-plan');
   const download = page.waitForEvent('download');
   await column(page).getByRole('link', { name: 'BibTeX' }).click();
