@@ -63,7 +63,7 @@ function rankOf(words: readonly string[], query: string, paper: CountedPaper): R
       missing,
     }),
     missing,
-    namePlace: isNamedInPart ? -1 : namePlace < 0 ? names.length : namePlace,
+    namePlace: namePlace < 0 ? Number(!isNamedInPart) : namePlace,
     wholeWords,
   };
 }
@@ -101,7 +101,7 @@ function beginsOneOf(word: string, among: readonly string[]): boolean {
 function compareRanks(a: Rank, b: Rank): number {
   if (a.tier !== b.tier) return a.tier - b.tier;
   if (a.missing !== b.missing) return a.missing - b.missing;
-  if (a.tier === tier.shortName && a.namePlace !== b.namePlace) return a.namePlace - b.namePlace;
+  if (a.namePlace !== b.namePlace) return a.namePlace - b.namePlace;
   return b.wholeWords - a.wholeWords;
 }
 

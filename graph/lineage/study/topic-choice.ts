@@ -31,6 +31,7 @@ const listedBonus = 1;
 const perDecade = 0.2;
 /** Among labelled papers, a thesis or a long report is worth this share of a paper. */
 const consultedShare = 0.6;
+const maxBestKnown = 4;
 const recentYears = 3;
 const maxStanding = 6;
 
@@ -110,7 +111,9 @@ export function ofTopic(graph: CitationGraph, facts: PaperFacts, topic: Topic, o
   const ranked = [
     ...ends,
     ...founding.slice(0, 1),
-    ...(topic.isCurated ? commonGround(graph, topic, open.slice(Math.min(limit, strong.length) - 1)) : []),
+    ...(topic.isCurated
+      ? commonGround(graph, topic, open.slice(Math.min(limit, strong.length) - 1))
+      : bestKnown(graph, facts, topic, open)),
     ...founding,
     ...developments,
     ...strong,
@@ -158,6 +161,21 @@ function commonGround<T extends TopicWork>(graph: CitationGraph, topic: Topic, c
     .map((work) => ({ work, count: core.filter((paper) => referencesOf(graph, paper).includes(work.paper)).length }))
     .sort((a, b) => b.count - a.count);
   return most !== undefined && most.count >= core.length / 2 ? [most.work] : [];
+}
+
+/** Finds the members that the world cites most. A graph that grew from a few papers lacks most of their citers. */
+function bestKnown<T extends TopicWork>(
+  graph: CitationGraph,
+  facts: PaperFacts,
+  topic: Topic,
+  ranked: readonly T[],
+): T[] {
+  const about = ({ paper }: T): number => topic.about.get(paper) ?? 0;
+  const scoreOf = (work: T): number => about(work) * renown(graph, facts, work.paper);
+  return ranked
+    .filter((work) => about(work) >= 0.5 && facts.worldwide[work.paper]! > 0)
+    .sort((a, b) => scoreOf(b) - scoreOf(a))
+    .slice(0, maxBestKnown);
 }
 
 /** Ranks the works on the topic that came after most of its founding works. */
