@@ -8,18 +8,18 @@ export {
   libraryIdOf,
   type Restored,
   restoreLibrary,
-} from './library/backup.ts';
-export { type Decision, withDecision, withFormer, withMovedKeys } from './library/decisions-edit.ts';
+} from './library/backup/backup.ts';
+export { type Decision, withDecision, withFormer, withMovedKeys } from './library/decisions/decisions-edit.ts';
 export {
   type DecisionsAt,
   decisionsTexts,
   findDecisions,
   readText,
-} from './library/decisions-file.ts';
+} from './library/decisions/decisions-file.ts';
 export type { Job, Library } from './library/library.ts';
 export { viewOf } from './library/library-view.ts';
+export { keepPosted, type PostedList, postedFiles, readPosted, removePosted } from './library/lists/posted-lists.ts';
 export { openLibrary } from './library/open-library.ts';
-export { keepPosted, type PostedList, postedFiles, readPosted, removePosted } from './library/posted-lists.ts';
 export type { Stores } from './library/stores.ts';
 export { migrateNeo4j } from './library/upgrade/former-neo4j.ts';
 export { openBibtexFile } from './pipeline/bibtex-file.ts';

@@ -1,7 +1,7 @@
 /** The library as the engine sees it: what it adds to answers. */
 import type { LibraryView } from '../../graph/engine/library-view.ts';
 import type { Library } from './library.ts';
-import { ownBibliography } from './own-bibliography.ts';
+import { ownBibliography } from './lists/own-bibliography.ts';
 
 export function viewOf(library: Library): LibraryView {
   return {

@@ -7,17 +7,17 @@ import { copyInto } from '../../graph/sqlite/copy-database.ts';
 import { bodies, canonicalJson } from '../../graph/sqlite/documents.ts';
 import { openWriter } from '../../graph/sqlite/open-file.ts';
 import { ChangeNotes } from './change-notes.ts';
-import { EvidenceRows } from './evidence-rows.ts';
-import { FormerIds } from './former-ids.ts';
-import { ImportRows } from './import-rows.ts';
-import { KeyRows } from './key-rows.ts';
-import { ListRows } from './list-rows.ts';
-import { PaperEvidence } from './paper-evidence.ts';
-import { PendingReferences } from './pending-references.ts';
+import { EvidenceRows } from './evidence/evidence-rows.ts';
+import { PendingReferences } from './evidence/pending-references.ts';
+import { FormerIds } from './identity/former-ids.ts';
+import { KeyRows } from './identity/key-rows.ts';
+import { ImportRows } from './imports/import-rows.ts';
+import { ListRows } from './lists/list-rows.ts';
+import { PaperEvidence } from './papers/paper-evidence.ts';
+import { WorkGraph } from './papers/work-graph.ts';
+import { WorkRows } from './papers/work-rows.ts';
+import { WorkSearch } from './papers/work-search.ts';
 import { tableNames } from './schema.ts';
-import { WorkGraph } from './work-graph.ts';
-import { WorkRows } from './work-rows.ts';
-import { WorkSearch } from './work-search.ts';
 
 /** One thing that was asked of Stemma and what became of it: `ingest` runs use it to know what is already in. */
 export interface Job {

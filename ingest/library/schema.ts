@@ -3,7 +3,7 @@
  * be made of them at any time.
  */
 import type { SchemaPart } from '../../graph/sqlite/migrations.ts';
-import { keepKeysOfLibrary } from './released-keys.ts';
+import { keepKeysOfLibrary } from './identity/released-keys.ts';
 import { indexFormsAgain } from './upgrade/index-forms.ts';
 
 const tables = `

@@ -1,7 +1,7 @@
 /** Decisions during an ingest: which entries they are about, and what of them cannot be. */
-import type { ListDecisions } from '../library/decisions.ts';
-import { type CheckedDecided, checkDecided, unknownIds } from '../library/decisions-check.ts';
-import { type PlacedDecisions, placeDecisions } from '../library/decisions-place.ts';
+import type { ListDecisions } from '../library/decisions/decisions.ts';
+import { type CheckedDecided, checkDecided, unknownIds } from '../library/decisions/decisions-check.ts';
+import { type PlacedDecisions, placeDecisions } from '../library/decisions/decisions-place.ts';
 import type { ReadList } from './list-input.ts';
 
 export interface DecisionsInForce {

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
-import { type ListDecisions, noDecisions, parseDecisions } from '../library/decisions.ts';
-import { type DecisionsAt, findDecisions } from '../library/decisions-file.ts';
+import { type ListDecisions, noDecisions, parseDecisions } from '../library/decisions/decisions.ts';
+import { type DecisionsAt, findDecisions } from '../library/decisions/decisions-file.ts';
 import type { Library } from '../library/library.ts';
 import type { ListText, ReadLists } from './list-input.ts';
 

@@ -2,8 +2,8 @@
 import { identifierKeys, idSchemes, parseIdentifier, type Scheme } from '../../graph/model/identifiers.ts';
 import { scholarlyKinds } from '../../graph/model/reading-list.ts';
 import { type Evidence, listSource, type SourceRecord, type SourceReference } from '../evidence.ts';
-import type { EntryDecision } from '../library/decisions.ts';
-import { canonicalId } from '../library/decisions-check.ts';
+import type { EntryDecision } from '../library/decisions/decisions.ts';
+import { canonicalId } from '../library/decisions/decisions-check.ts';
 import type { PaperMention, ReadItem } from '../read/entry/read-item.ts';
 import type { ReadList } from './list-input.ts';
 

@@ -1,6 +1,6 @@
 /** Finding what lists mean: in the sources at hand, then in those behind the network. */
 import type { SourceRecord, SourceReference } from '../evidence.ts';
-import type { ListDecisions } from '../library/decisions.ts';
+import type { ListDecisions } from '../library/decisions/decisions.ts';
 import type { OnIngestEvent } from '../progress.ts';
 import type { PaperMention } from '../read/entry/read-item.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';

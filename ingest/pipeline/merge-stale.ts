@@ -1,5 +1,5 @@
 /** Applies today's rules to the works that an earlier release merged. A schema step has noted which. */
-import { checkDecided } from '../library/decisions-check.ts';
+import { checkDecided } from '../library/decisions/decisions-check.ts';
 import type { Library } from '../library/library.ts';
 import { parseListDecisions, storedDecisions } from './list-decisions.ts';
 import { updateLibrary } from './update-library.ts';

@@ -5,10 +5,10 @@
  * What remains is the library that the remaining evidence gives, as if the rest had never come.
  */
 import type { StoredPaper } from '../../graph/model/paper.ts';
-import { checkDecided } from '../library/decisions-check.ts';
+import { checkDecided } from '../library/decisions/decisions-check.ts';
 import type { Library } from '../library/library.ts';
+import type { WorkCitation } from '../library/papers/work-graph.ts';
 import type { Stores } from '../library/stores.ts';
-import type { WorkCitation } from '../library/work-graph.ts';
 import { followIfThere } from './follow-library.ts';
 import { collectionSources, expandedPapers } from './journal.ts';
 import { parseListDecisions, storedDecisions } from './list-decisions.ts';

@@ -1,9 +1,9 @@
 /** What became of every entry of a list, against the library. */
 import { parseIdentifier } from '../../graph/model/identifiers.ts';
 import type { StoredEntry } from '../../graph/model/reading-list.ts';
-import type { PlacedDecisions } from '../library/decisions-place.ts';
+import type { PlacedDecisions } from '../library/decisions/decisions-place.ts';
 import type { Library } from '../library/library.ts';
-import type { KeyedEntry } from '../library/list-rows.ts';
+import type { KeyedEntry } from '../library/lists/list-rows.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
 import { entryKey, listKey } from './list-evidence.ts';
 import type { ReadList } from './list-input.ts';

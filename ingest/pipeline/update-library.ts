@@ -4,8 +4,8 @@
  */
 import type { ReadingList } from '../../graph/model/reading-list.ts';
 import type { Evidence } from '../evidence.ts';
-import type { ListDecisions } from '../library/decisions.ts';
-import type { ChangedKey } from '../library/key-rows.ts';
+import type { ListDecisions } from '../library/decisions/decisions.ts';
+import type { ChangedKey } from '../library/identity/key-rows.ts';
 import type { Library } from '../library/library.ts';
 import type { Decided } from '../works/clusters.ts';
 import { type DecisionsInForce, putInForce } from './decisions-in-force.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { backUpLibrary } from '../../ingest/library/backup.ts';
+import { backUpLibrary } from '../../ingest/library/backup/backup.ts';
 import { expectWhole, fixture, homeWith } from '../released/releases.ts';
 
 const { files, shown } = fixture('557a6dd', 'sqlite');

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { openStemma } from '../../app/open-stemma.ts';
 import { releaseClosedFiles } from '../../graph/sqlite/closed-files.ts';
 import { driverProblem } from '../../graph/sqlite/driver.ts';
-import { backUpLibrary } from '../../ingest/library/backup.ts';
+import { backUpLibrary } from '../../ingest/library/backup/backup.ts';
 import { homeWith } from '../released/releases.ts';
 import { runCli, servedAt, startCli } from '../support/run-cli.ts';
 

@@ -6,10 +6,10 @@ import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { bodies } from '../../../graph/sqlite/documents.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
-import { noDecisions, parseDecisions } from '../decisions.ts';
-import { formerDecisionsPaths } from '../decisions-file.ts';
+import { noDecisions, parseDecisions } from '../decisions/decisions.ts';
+import { formerDecisionsPaths } from '../decisions/decisions-file.ts';
 import type { Library } from '../library.ts';
-import type { StoredList, ToldRecords } from '../list-rows.ts';
+import type { StoredList, ToldRecords } from '../lists/list-rows.ts';
 
 export interface FormerList extends StoredList {
   readonly formerId: string;

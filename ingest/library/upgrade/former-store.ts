@@ -2,10 +2,10 @@
 import type { PaperRecord, ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { bodies, chunks, parsedBodies } from '../../../graph/sqlite/documents.ts';
-import { parseDecisions } from '../decisions.ts';
-import { checkDecided } from '../decisions-check.ts';
+import { parseDecisions } from '../decisions/decisions.ts';
+import { checkDecided } from '../decisions/decisions-check.ts';
+import { keepReleasedKeys } from '../identity/released-keys.ts';
 import { type Job, Library } from '../library.ts';
-import { keepReleasedKeys } from '../released-keys.ts';
 import { addFormerLists, type FormerList, writeFormerEntries } from './former-lists.ts';
 
 const rowsAtOnce = 2_000;

@@ -2,8 +2,8 @@
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { chunks, runForAll } from '../../../graph/sqlite/documents.ts';
 import { FormReader } from '../../works/forms.ts';
-import { hashedKeysOf } from '../form-keys.ts';
-import { FormRows } from '../form-rows.ts';
+import { hashedKeysOf } from '../evidence/form-keys.ts';
+import { FormRows } from '../evidence/form-rows.ts';
 
 /** Rebuilds the index of forms. Nothing is merged, so every paper keeps its id. */
 export function indexFormsAgain(connection: Connection): void {

@@ -2,9 +2,9 @@
 
 import { writeWhole } from '../../../graph/files/write-whole.ts';
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
-import { noDecisions, parseDecisions } from '../../library/decisions.ts';
-import { withAccepted } from '../../library/decisions-edit.ts';
-import { findDecisions } from '../../library/decisions-file.ts';
+import { noDecisions, parseDecisions } from '../../library/decisions/decisions.ts';
+import { withAccepted } from '../../library/decisions/decisions-edit.ts';
+import { findDecisions } from '../../library/decisions/decisions-file.ts';
 import type { Finding } from './finding.ts';
 import { findingKey } from './since.ts';
 

@@ -1,7 +1,7 @@
 /** Decisions files that cannot be read, or that are not in force. */
 import { isStemmaError } from '../../../graph/model/errors.ts';
-import { parseDecisions } from '../../library/decisions.ts';
-import { findDecisions } from '../../library/decisions-file.ts';
+import { parseDecisions } from '../../library/decisions/decisions.ts';
+import { findDecisions } from '../../library/decisions/decisions-file.ts';
 import type { Library } from '../../library/library.ts';
 import type { Finding } from './finding.ts';
 

@@ -7,7 +7,7 @@ import type { Citation } from '../../../graph/model/citation.ts';
 import { canonicalJson } from '../../../graph/sqlite/documents.ts';
 import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import type { Library } from '../../library/library.ts';
-import type { FollowedPapers } from '../../library/paper-evidence.ts';
+import type { FollowedPapers } from '../../library/papers/paper-evidence.ts';
 import { inParts } from '../in-parts.ts';
 import { listContents } from '../list-contents.ts';
 

@@ -1,7 +1,7 @@
 /** `stemma doctor`: looks at everything that may be wrong with what Stemma keeps. What it mends is never lost: it follows from the library. */
 import { existsSync } from 'node:fs';
+import { stagingFiles } from '../../library/imports/staged-graph.ts';
 import type { Library } from '../../library/library.ts';
-import { stagingFiles } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { collectionInput } from '../journal.ts';
 import { worksOfNobody } from '../prune.ts';

@@ -1,5 +1,5 @@
 /** What persons said of pairs of works, in all lists of a store, each with where it is said. */
-import { parseDecisions } from '../../library/decisions.ts';
+import { parseDecisions } from '../../library/decisions/decisions.ts';
 import type { Library } from '../../library/library.ts';
 
 export interface DecidedPair {

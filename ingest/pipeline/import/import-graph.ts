@@ -7,7 +7,7 @@ import { stat } from 'node:fs/promises';
 import { extname, resolve } from 'node:path';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
-import { type LeftOut, StagedGraph, stagingFiles } from '../../library/staged-graph.ts';
+import { type LeftOut, StagedGraph, stagingFiles } from '../../library/imports/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
 import { readCsv, readWorkbook } from './csv-graph.ts';

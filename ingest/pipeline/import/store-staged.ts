@@ -1,9 +1,9 @@
 /** Moves a staged graph into the library in short transactions, so that others can write in between. */
 import { setImmediate } from 'node:timers/promises';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
-import { keyImported } from '../../library/carry-keys.ts';
+import { keyImported } from '../../library/identity/carry-keys.ts';
+import type { StagedGraph, StagedLinks, StagedPaper } from '../../library/imports/staged-graph.ts';
 import type { Library } from '../../library/library.ts';
-import type { StagedGraph, StagedLinks, StagedPaper } from '../../library/staged-graph.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
 

@@ -2,7 +2,7 @@
 import type { Quote } from '../../../graph/model/citation.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
-import { hashKey } from '../../library/key-hash.ts';
+import { hashKey } from '../../library/evidence/key-hash.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { checkRecords } from './check-records.ts';
 import { type CitingRequest, plannedCiting } from './citing-sample.ts';

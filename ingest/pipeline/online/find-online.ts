@@ -4,7 +4,7 @@
  */
 import { identifierKeys, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
-import type { PendingReference } from '../../library/pending-references.ts';
+import type { PendingReference } from '../../library/evidence/pending-references.ts';
 import { type IngestStage, type OnIngestEvent, stageProgress } from '../../progress.ts';
 import { isIdentifier } from '../../read/citation/clean-text.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';

@@ -5,7 +5,7 @@
  */
 import { type Identifiers, identifierKeys } from '../../../graph/model/identifiers.ts';
 import { authorNames, type SourceRecord, type SourceReference } from '../../evidence.ts';
-import type { PendingReference } from '../../library/pending-references.ts';
+import type { PendingReference } from '../../library/evidence/pending-references.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { checkRecords } from './check-records.ts';

@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { writeWhole } from '../../../graph/files/write-whole.ts';
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
 import type { Evidence, SourceRecord } from '../../evidence.ts';
-import { findDecisions } from '../../library/decisions-file.ts';
+import { findDecisions } from '../../library/decisions/decisions-file.ts';
 import type { Library } from '../../library/library.ts';
 import { someOf } from '../doctor/finding.ts';
 import type { ListText } from '../list-input.ts';

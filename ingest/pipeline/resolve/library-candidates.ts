@@ -2,7 +2,7 @@
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { authorNames } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
-import type { ToldRecords } from '../../library/list-rows.ts';
+import type { ToldRecords } from '../../library/lists/list-rows.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource, TitleQuery } from '../../sources/metadata-source.ts';
 import { toComparable } from '../../works/compare.ts';

@@ -5,7 +5,7 @@ import {
   type StoredEntry,
   scholarlyKinds,
 } from '../../../graph/model/reading-list.ts';
-import type { EntryDecision } from '../../library/decisions.ts';
+import type { EntryDecision } from '../../library/decisions/decisions.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { CandidateProvider } from './candidates.ts';
 import { type MentionMatch, resolveMention } from './resolve-mention.ts';

@@ -1,7 +1,7 @@
 /** What a further decision on a list is added to, filed under the keys that its entries have now. */
-import { parseDecisions } from '../../library/decisions.ts';
-import { withMovedKeys } from '../../library/decisions-edit.ts';
-import { placeDecisions } from '../../library/decisions-place.ts';
+import { parseDecisions } from '../../library/decisions/decisions.ts';
+import { withMovedKeys } from '../../library/decisions/decisions-edit.ts';
+import { placeDecisions } from '../../library/decisions/decisions-place.ts';
 import type { Library } from '../../library/library.ts';
 import { isHere } from '../list-decisions.ts';
 import { itemsOfStored } from './stored-items.ts';

@@ -6,7 +6,7 @@ import { parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import { scholarlyKinds } from '../../../graph/model/reading-list.ts';
 import type { CountedPaper, GraphStore } from '../../../graph/store/graph-store.ts';
-import type { StoredList } from '../../library/list-rows.ts';
+import type { StoredList } from '../../library/lists/list-rows.ts';
 import type { Stores } from '../../library/stores.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import { similarityFloor } from '../../works/compare.ts';

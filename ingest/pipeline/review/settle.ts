@@ -4,9 +4,9 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';
-import { noDecisions, parseDecisions } from '../../library/decisions.ts';
-import { checkDecided } from '../../library/decisions-check.ts';
-import type { DecisionsAt } from '../../library/decisions-file.ts';
+import { noDecisions, parseDecisions } from '../../library/decisions/decisions.ts';
+import { checkDecided } from '../../library/decisions/decisions-check.ts';
+import type { DecisionsAt } from '../../library/decisions/decisions-file.ts';
 import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';

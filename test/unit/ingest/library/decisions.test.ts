@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeWhole } from '../../../../graph/files/write-whole.ts';
-import { parseDecisions } from '../../../../ingest/library/decisions.ts';
-import { canonicalId, checkDecided, unknownIds } from '../../../../ingest/library/decisions-check.ts';
-import { type Decision, withDecision, withMovedKeys } from '../../../../ingest/library/decisions-edit.ts';
-import { findDecisions } from '../../../../ingest/library/decisions-file.ts';
-import { jsonPlaces, pathKey } from '../../../../ingest/library/decisions-json.ts';
-import { placeDecisions } from '../../../../ingest/library/decisions-place.ts';
+import { parseDecisions } from '../../../../ingest/library/decisions/decisions.ts';
+import { canonicalId, checkDecided, unknownIds } from '../../../../ingest/library/decisions/decisions-check.ts';
+import { type Decision, withDecision, withMovedKeys } from '../../../../ingest/library/decisions/decisions-edit.ts';
+import { findDecisions } from '../../../../ingest/library/decisions/decisions-file.ts';
+import { jsonPlaces, pathKey } from '../../../../ingest/library/decisions/decisions-json.ts';
+import { placeDecisions } from '../../../../ingest/library/decisions/decisions-place.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';
 import { temporaryFolder } from '../../../support/temporary-store.ts';
 

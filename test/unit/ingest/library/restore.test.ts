@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { restoreLibrary } from '../../../../ingest/library/backup.ts';
+import { restoreLibrary } from '../../../../ingest/library/backup/backup.ts';
 import { openLibrary } from '../../../../ingest/library/open-library.ts';
 import { temporaryFolder } from '../../../support/temporary-store.ts';
 

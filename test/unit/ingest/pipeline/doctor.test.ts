@@ -2,7 +2,7 @@ import { mkdir, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { Connection } from '../../../../graph/sqlite/connection.ts';
-import { decisionsPathAtHome } from '../../../../ingest/library/decisions-file.ts';
+import { decisionsPathAtHome } from '../../../../ingest/library/decisions/decisions-file.ts';
 import type { Stores } from '../../../../ingest/library/stores.ts';
 import { examine } from '../../../../ingest/pipeline/doctor/examine.ts';
 import { ingest } from '../../../../ingest/pipeline/ingest.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { toJabrefGroups } from '../../../../graph/export/jabref-groups.ts';
 import { guessName } from '../../../../graph/names/name-parts.ts';
-import { parseDecisions } from '../../../../ingest/library/decisions.ts';
-import { placeDecisions } from '../../../../ingest/library/decisions-place.ts';
+import { parseDecisions } from '../../../../ingest/library/decisions/decisions.ts';
+import { placeDecisions } from '../../../../ingest/library/decisions/decisions-place.ts';
 import { itemKey } from '../../../../ingest/read/entry/item-key.ts';
 import { storedFormat } from '../../../../ingest/read/formats.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { restoreLibrary } from '../../../../../ingest/library/backup.ts';
+import { restoreLibrary } from '../../../../../ingest/library/backup/backup.ts';
 import type { Stores } from '../../../../../ingest/library/stores.ts';
 import { importGraph } from '../../../../../ingest/pipeline/import/import-graph.ts';
 import { ingest } from '../../../../../ingest/pipeline/ingest.ts';

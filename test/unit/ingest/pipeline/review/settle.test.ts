@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { writeWhole } from '../../../../../graph/files/write-whole.ts';
-import { type Decision, withDecision } from '../../../../../ingest/library/decisions-edit.ts';
-import { decisionsPathAtHome } from '../../../../../ingest/library/decisions-file.ts';
+import { type Decision, withDecision } from '../../../../../ingest/library/decisions/decisions-edit.ts';
+import { decisionsPathAtHome } from '../../../../../ingest/library/decisions/decisions-file.ts';
 import type { Stores } from '../../../../../ingest/library/stores.ts';
 import { ingest } from '../../../../../ingest/pipeline/ingest.ts';
 import { reviewEntries, searchCandidates } from '../../../../../ingest/pipeline/review/review-entries.ts';

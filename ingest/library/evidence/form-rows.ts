@@ -1,0 +1,201 @@
+/** Forms as rows of the library, found by the keys that follow from each of them. */
+import type { Connection } from '../../../graph/sqlite/connection.ts';
+import { runForAll } from '../../../graph/sqlite/documents.ts';
+import type { SourceRecord, SourceReference } from '../../evidence.ts';
+import { type Form, type FormReader, type Print, withPrints } from '../../works/forms.ts';
+import type { KnownForm, KnownForms } from '../../works/merge-changes.ts';
+import { hashedKeysOf, hashes } from './form-keys.ts';
+import { hashKey } from './key-hash.ts';
+
+/** A printed form without what follows from its prints. */
+interface PrintedBody extends Pick<SourceReference, 'year' | 'identifiers' | 'print'> {
+  readonly isUntitled?: true;
+  readonly prints: readonly Print[];
+}
+
+export interface FormRow extends KnownForm {
+  readonly n: number;
+  /** Row of its work. */
+  readonly work: number;
+  readonly rule: string;
+}
+
+/** A form where a merge puts it. */
+export interface PlacedForm extends Pick<FormRow, 'component' | 'work' | 'rule' | 'form'> {
+  /** Absent for a new row. */
+  readonly n?: number;
+  /** Row of the record, if it is one. */
+  readonly record?: number;
+}
+
+type Columns = readonly [
+  n: number,
+  component: number,
+  work: number,
+  rule: string,
+  body: string | null,
+  record: string | null,
+];
+const columns = 'f.n, f.component, f.work, f.rule, f.body, r.body';
+
+/** Rows that were read are kept, so that a merge reads each once; for one transaction. */
+export class FormRows implements KnownForms {
+  readonly #connection: Connection;
+  readonly #reader: FormReader;
+  readonly #rows = new Map<number, FormRow>();
+
+  constructor(connection: Connection, reader: FormReader) {
+    this.#connection = connection;
+    this.#reader = reader;
+  }
+
+  get isEmpty(): boolean {
+    return this.#connection.get('SELECT 1 FROM forms LIMIT 1') === undefined;
+  }
+
+  named(keys: readonly string[]): FormRow[] {
+    const wanted = new Set(keys);
+    return this.#having(keys.map((key) => `key ${key}`)).filter(({ form }) => wanted.has(form.key));
+  }
+
+  withIdentity(keys: readonly string[]): number[] {
+    const rows = this.#connection.all<[number]>(
+      `SELECT DISTINCT f.component FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value
+         CROSS JOIN forms AS f ON f.n = k.form`,
+      [hashes(keys.map((key) => `id ${key}`))],
+    );
+    return rows.map(([component]) => component);
+  }
+
+  withTitles(asked: readonly (readonly string[])[]): FormRow[][] {
+    const hashed = asked.map((keys) => keys.map((key) => hashKey(`title ${key}`)));
+    const rows = this.#connection.all<[number, number]>(
+      'SELECT k.key, k.form FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value',
+      [JSON.stringify([...new Set(hashed.flat())])],
+    );
+    const having = new Map<number, number[]>();
+    for (const [key, form] of rows) {
+      const known = having.get(key);
+      if (known === undefined) having.set(key, [form]);
+      else known.push(form);
+    }
+    this.#read(rows.map(([, form]) => form));
+    return hashed.map((keys) =>
+      [...new Set(keys.flatMap((key) => having.get(key) ?? []))].map((n) => this.#rows.get(n)!),
+    );
+  }
+
+  ofComponents(components: readonly number[]): Form[] {
+    return this.rowsOfComponents(components).map(({ form }) => form);
+  }
+
+  rowsOfComponents(components: readonly number[]): FormRow[] {
+    const rows = this.#connection.all<Columns>(
+      `SELECT ${columns} FROM json_each(?) AS asked CROSS JOIN forms AS f ON f.component = asked.value
+         LEFT JOIN source_records AS r ON r.n = f.record`,
+      [JSON.stringify(components)],
+    );
+    return rows.map((row) => this.#toRow(row));
+  }
+
+  /** Takes some of the forms that wait to be merged by today's rules. */
+  takeStale(limit: number): FormRow[] {
+    const taken = this.#connection.all<[number, number]>('SELECT n, form FROM stale_forms ORDER BY n LIMIT ?', [limit]);
+    this.#connection.run('DELETE FROM stale_forms WHERE n <= ?', [taken.at(-1)?.[0] ?? 0]);
+    this.#read(taken.map(([, form]) => form));
+    return taken.flatMap(([, form]) => this.#rows.get(form) ?? []);
+  }
+
+  /** Brings rows up to date; those without a number are new, and get theirs here. @returns the numbers, in the same order */
+  write(forms: readonly PlacedForm[]): number[] {
+    let [next] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) + 1 FROM forms')!;
+    const numbers = forms.map(({ n }) => n ?? next++);
+    runForAll(
+      this.#connection,
+      (rows) => `INSERT OR REPLACE INTO forms (n, component, work, record, rule, body) SELECT row.value ->> 0,
+        row.value ->> 1, row.value ->> 2, row.value ->> 3, row.value ->> 4, row.value ->> 5 FROM ${rows}`,
+      forms.map(({ component, work, record, rule, form }, at) => [
+        ...[numbers[at]!, component, work, record ?? null, rule],
+        record === undefined ? JSON.stringify(toBody(form)) : null,
+      ]),
+    );
+    const keyed = forms.flatMap(({ n, form }, at) => (n === undefined ? [[numbers[at], hashedKeysOf(form)]] : []));
+    // In the order of the table, which is many times larger than what is new.
+    this.#connection.run(
+      `INSERT OR IGNORE INTO form_keys (key, form) SELECT k.value, CAST(row.key AS INTEGER) FROM json_each(?) AS row
+         CROSS JOIN json_each(row.value) AS k ORDER BY k.value`,
+      [JSON.stringify(Object.fromEntries(keyed))],
+    );
+    return numbers;
+  }
+
+  remove(rows: readonly FormRow[]): void {
+    this.#connection.run(
+      `DELETE FROM form_keys WHERE (key, form) IN (SELECT k.value, row.value ->> 0 FROM json_each(?) AS row
+         CROSS JOIN json_each(row.value, '$[1]') AS k)`,
+      [JSON.stringify(rows.map(({ n, form }) => [n, hashedKeysOf(form)]))],
+    );
+    this.#connection.run('DELETE FROM forms WHERE n IN (SELECT value FROM json_each(?))', [
+      JSON.stringify(rows.map(({ n }) => n)),
+    ]);
+  }
+
+  #having(keys: readonly string[]): FormRow[] {
+    const rows = this.#connection.all<[number]>(
+      'SELECT DISTINCT k.form FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value',
+      [hashes(keys)],
+    );
+    const numbers = rows.map(([n]) => n);
+    this.#read(numbers);
+    return numbers.map((n) => this.#rows.get(n)!);
+  }
+
+  #read(numbers: readonly number[]): void {
+    const unread = [...new Set(numbers)].filter((n) => !this.#rows.has(n));
+    if (unread.length === 0) return;
+    const read = this.#connection.all<Columns>(
+      `SELECT ${columns} FROM json_each(?) AS asked CROSS JOIN forms AS f ON f.n = asked.value
+         LEFT JOIN source_records AS r ON r.n = f.record`,
+      [JSON.stringify(unread)],
+    );
+    for (const row of read) this.#toRow(row);
+  }
+
+  #toRow([n, component, work, rule, body, record]: Columns): FormRow {
+    const known = this.#rows.get(n);
+    if (known !== undefined) return known;
+    const form =
+      body === null
+        ? this.#reader.ofRecord(JSON.parse(record!) as SourceRecord)
+        : this.#fromBody(JSON.parse(body) as PrintedBody);
+    const row = { n, component, work, rule, form };
+    this.#rows.set(n, row);
+    return row;
+  }
+
+  #fromBody({ prints, year, identifiers, isUntitled, print }: PrintedBody): Form {
+    const { title, authors, venue } = prints[0]!;
+    const mold = this.#reader.ofReference({
+      record: '',
+      order: 0,
+      raw: title,
+      title: isUntitled === true ? null : title,
+      authors,
+      year,
+      venue,
+      identifiers,
+      ...(print && { print }),
+    });
+    return withPrints(mold, prints);
+  }
+}
+
+function toBody({ comparable, identifiers, wholeString, prints, locator }: Form): PrintedBody {
+  return {
+    year: comparable.year,
+    identifiers,
+    prints,
+    ...(locator && { print: locator.print }),
+    ...(wholeString === null ? {} : { isUntitled: true }),
+  };
+}

@@ -1,0 +1,109 @@
+/** Records and the strings of their reference lists as rows, as sources and lists gave them. */
+import type { Connection } from '../../../graph/sqlite/connection.ts';
+import { idList, runForAll } from '../../../graph/sqlite/documents.ts';
+import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
+
+/** What comes and what goes. A record that changes does both. */
+export interface EvidenceChanges {
+  readonly added: Evidence;
+  readonly removed: Evidence;
+}
+
+type StringBody = Omit<SourceReference, 'record' | 'order'>;
+
+export class RecordRows {
+  readonly #connection: Connection;
+
+  constructor(connection: Connection) {
+    this.#connection = connection;
+  }
+
+  records(keys: readonly string[]): Map<string, SourceRecord> {
+    const rows = this.#connection.all<[string, string]>(
+      `SELECT r.key, r.body FROM json_each(?) AS asked CROSS JOIN source_records AS r ON r.key = asked.value
+         WHERE r.body IS NOT NULL`,
+      [idList(keys)],
+    );
+    return new Map(rows.map(([key, body]) => [key, JSON.parse(body) as SourceRecord]));
+  }
+
+  /** Keys of records that begin so. */
+  keysFrom(beginning: string): string[] {
+    const sql = 'SELECT key FROM source_records WHERE key >= ? AND key < ? ORDER BY key';
+    return this.#connection.all<[string]>(sql, [beginning, `${beginning}\uffff`]).map(([key]) => key);
+  }
+
+  /** The strings of these records, by record and place. */
+  strings(keys: readonly string[]): Map<string, Map<number, SourceReference>> {
+    const rows = this.#connection.all<[string, number, string]>(
+      `SELECT r.key, s.position, s.body FROM json_each(?) AS asked CROSS JOIN source_records AS r ON r.key = asked.value
+         CROSS JOIN reference_strings AS s ON s.record = r.n`,
+      [idList(keys)],
+    );
+    const strings = new Map<string, Map<number, SourceReference>>();
+    for (const [record, order, body] of rows) {
+      const own = strings.get(record) ?? new Map<number, SourceReference>();
+      strings.set(record, own.set(order, { record, order, ...(JSON.parse(body) as StringBody) }));
+    }
+    return strings;
+  }
+
+  writeRecords({ added, removed }: EvidenceChanges): void {
+    const kept = new Set(added.records.map(({ key }) => key));
+    const gone = removed.records.filter(({ key }) => !kept.has(key)).map(({ key }) => key);
+    runForAll(
+      this.#connection,
+      (rows) => `INSERT INTO source_records (key, source, body)
+        SELECT row.value ->> 0, row.value ->> 1, row.value ->> 2 FROM ${rows} WHERE true
+        ON CONFLICT (key) DO UPDATE SET source = excluded.source, body = excluded.body`,
+      added.records.map((record) => [record.key, record.source, JSON.stringify(record)]),
+    );
+    // A record whose strings stay goes without its body.
+    this.#connection.run('UPDATE source_records SET body = NULL WHERE key IN (SELECT value FROM json_each(?))', [
+      idList(gone),
+    ]);
+  }
+
+  /** The rows of those that are stored. */
+  rowsOf(keys: readonly string[]): Map<string, number> {
+    const sql = 'SELECT r.key, r.n FROM json_each(?) AS asked CROSS JOIN source_records AS r ON r.key = asked.value';
+    return new Map(this.#connection.all<[string, number]>(sql, [idList(keys)]));
+  }
+
+  /** The row of a record; made when there is none. */
+  rowOf(key: string): number {
+    const known = this.#connection.get<[number]>('SELECT n FROM source_records WHERE key = ?', [key]);
+    return known?.[0] ?? this.#connection.run('INSERT INTO source_records (key) VALUES (?)', [key]).rowNumber;
+  }
+
+  /** @param formOf the row of the form that a string prints */
+  writeStrings({ added, removed }: EvidenceChanges, formOf: (reference: SourceReference) => number | null): void {
+    const rows = this.rowsOf(added.references.map(({ record }) => record));
+    const rowOf = (key: string) => {
+      const known = rows.get(key) ?? this.rowOf(key);
+      rows.set(key, known);
+      return known;
+    };
+    runForAll(
+      this.#connection,
+      (all) =>
+        `DELETE FROM reference_strings WHERE (record, position) IN (SELECT row.value ->> 0, row.value ->> 1 FROM ${all})`,
+      removed.references.map(({ record, order }) => [rowOf(record), order]),
+    );
+    runForAll(
+      this.#connection,
+      (all) => `INSERT INTO reference_strings (record, position, form, body)
+        SELECT row.value ->> 0, row.value ->> 1, row.value ->> 2, row.value ->> 3 FROM ${all}`,
+      added.references.map((reference) => {
+        const { record, order, ...body } = reference;
+        return [rowOf(record), order, formOf(reference), JSON.stringify(body)];
+      }),
+    );
+    const emptied = [...removed.references, ...removed.records.map(({ key }) => ({ record: key }))];
+    this.#connection.run(
+      `DELETE FROM source_records WHERE body IS NULL AND key IN (SELECT value FROM json_each(?))
+         AND NOT EXISTS (SELECT 1 FROM reference_strings AS s WHERE s.record = source_records.n)`,
+      [idList(emptied.map(({ record }) => record))],
+    );
+  }
+}

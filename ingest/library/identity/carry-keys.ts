@@ -1,0 +1,46 @@
+/** Carries citation keys through a merge: a key follows its work, whatever becomes of the work's id. */
+import type { StoredPaper } from '../../../graph/model/paper.ts';
+import { isUsableKey } from '../../../graph/names/citation-keys.ts';
+import type { MergedForms } from '../../works/merge-forms.ts';
+import type { Work } from '../../works/work.ts';
+import type { KeyRows } from './key-rows.ts';
+import { type FindPapers, weight } from './successors.ts';
+
+/**
+ * @param successors the present id of each former work that has another one now
+ * @returns the ids of papers whose key may have changed
+ */
+export function carryKeys(
+  keys: KeyRows,
+  { works, aliases }: MergedForms,
+  successors: ReadonlyMap<string, string>,
+  find: FindPapers,
+): string[] {
+  const owners = aliases.map(({ alias, paper }) => [alias, paper] as const);
+  const moved = keys.move(new Map([...owners, ...successors]));
+  const claimed = keys.setOwn(new Map(works.map((work) => [work.paper.id, ownKeys(work)])));
+  const known = keys.of(works.map(({ paper }) => paper.id));
+  const fresh = works.filter(({ paper }) => !known.has(paper.id)).sort((a, b) => weight(b.forms) - weight(a.forms));
+  const returned = keys.giveBack(
+    new Map(fresh.flatMap(({ paper: { id }, aliases: all }) => [id, ...all].map((name) => [name, id]))),
+  );
+  const merged = new Set(works.map(({ paper }) => paper.id));
+  const displaced = find(claimed.filter((id) => !merged.has(id)));
+  return [...moved, ...claimed, ...returned, ...keys.assign([...fresh.flatMap(described), ...displaced.values()])];
+}
+
+/** Gives keys to imported papers. One that is only named by a citation waits for its description. */
+export function keyImported(keys: KeyRows, papers: Iterable<StoredPaper>): string[] {
+  const wanted = [...papers].filter(({ status, authors }) => status === 'full' || authors.length > 0);
+  return keys.assign([...new Map(wanted.map((paper) => [paper.id, paper])).values()]);
+}
+
+function ownKeys({ forms }: Work): string[] {
+  return forms.flatMap(({ record }) => record?.citationKey ?? []).filter(isUsableKey);
+}
+
+/** A work without title and author, such as a bare DOI, gets no key yet: it would keep a meaningless one for good. */
+function described({ paper, preferred }: Work): StoredPaper[] {
+  if (preferred.wholeString === null) return [paper];
+  return paper.authors.length === 0 ? [] : [{ ...paper, title: '' }];
+}
