@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { isStemmaError } from '../../graph/index.ts';
 import { citersHere } from '../../graph/model/coverage.ts';
+import { splitFetchAdvice } from '../../graph/model/topic.ts';
 import type { AnyAnswer } from '../text/answer-text.ts';
 import { rootsToward } from '../text/completeness-note.ts';
 
@@ -54,8 +55,9 @@ export function outcomeOf(said: string, answer: AnyAnswer, notes: string | null)
 /** A name that means nothing here, or a question that is not understood. Other errors are none of the assistant's. */
 export function notKnown(error: unknown): Outcome | null {
   if (!isStemmaError(error) || error.code === 'internal') return null;
-  const hint = error.hint === null ? '' : ` ${error.hint}`;
-  return { status: 'not-known', why: `${error.message}${hint}` };
+  const [hint, topic] = splitFetchAdvice(error.hint ?? '');
+  const tool = topic === undefined ? '' : `The tool \`fetch_topic\` fetches "${topic}" as a topic.`;
+  return { status: 'not-known', why: [error.message, hint, tool].filter((part) => part !== '').join(' ') };
 }
 
 function hasFound(answer: AnyAnswer): boolean {
