@@ -125,6 +125,16 @@ describe('one paper', () => {
     },
   );
 
+  it('asks for the sentences of its most cited citers when it has too many for one request', async () => {
+    const famous = work(2, 2012, [], { cited_by_count: 5000 });
+    const { add, stores } = await homeWith([famous, ...madeUpCiters(2, 60)], ['openalex', 's2']);
+    const { log } = await add(2);
+    const { papers } = await openEngine({ store: stores.graph }).stemma({ ids: [id(2)], direction: 'descendants' });
+    expect(papers.find(({ paper }) => paper.id === id(1000)).why).toContain(madeUpQuote);
+    // That list would begin with the newest.
+    expect(log.filter(({ service, target }) => service === 's2' && target.includes('/citations'))).toEqual([]);
+  });
+
   it('does not fetch citing works for the papers that were added before it', async () => {
     const { add, links } = await homeWith([work(1, 2000), work(2, 2000), work(3, 2010, [1]), work(4, 2010, [2])]);
     await add(1, 0);
