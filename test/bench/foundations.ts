@@ -3,15 +3,18 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Engine, openEngine, openStore, StemmaError, type Subject } from '../../graph/index.ts';
+import type { Corpus } from '../standin/corpus/corpus.ts';
 import { CpuTimes, mean } from './answers/figures.ts';
 import { answerLength, type CanonTopic, type Cited, missedWorks } from './foundations/canon.ts';
+import { corpusOf, fetchAndPlan } from './foundations/fetched.ts';
 import { ingestField } from './foundations/fields.ts';
 
-const usage = `usage: npm run bench:foundations -- --files FOLDER [--homes FOLDER] [--canon FILE] [--misses]
+const usage = `usage: npm run bench:foundations -- --files FOLDER [--homes FOLDER] [--canon FILE] [--misses] [--fetched]
   --files   has a folder for each field, with the files that test/bench/foundations/SOURCES.tsv names
   --homes   where the fields are ingested and kept (.cache/foundations); remove it after a change to ingest
   --canon   other topics and fields than those of test/bench/foundations/canon.jsonl
-  --misses  name the works that each answer lacks`;
+  --misses  name the works that each answer lacks
+  --fetched fetch each topic from a mock server of its field, and compare that plan with the plan on the whole field`;
 
 const columns = ['prerequisites', 'paraphrased', 'plan', 'most cited', 'foreign answered', 'offered', 'plan CPU ms'];
 const data = 'test/bench/foundations';
@@ -22,6 +25,7 @@ async function main(): Promise<number> {
       files: { type: 'string' },
       homes: { type: 'string', default: '.cache/foundations' },
       canon: { type: 'string', default: join(data, 'canon.jsonl') },
+      fetched: { type: 'boolean', default: false },
       misses: { type: 'boolean', default: false },
     },
   });
@@ -36,10 +40,14 @@ async function main(): Promise<number> {
   const rows = new Map<string, number[]>();
   for (const field of fields) {
     ingestField(join(values.files!, field), join(values.homes, field));
-    const engine = openEngine({ store: await openStore(join(values.homes, field, 'stemma.db')) });
+    const store = await openStore(join(values.homes, field, 'stemma.db'));
+    const engine = openEngine({ store });
     const topics = canon.filter((topic) => topic.field === field);
-    rows.set(field, await measure(engine, topics, values.misses).finally(() => engine.close()));
+    if (values.fetched) await measureFetched(engine, await corpusOf(store), topics);
+    else rows.set(field, await measure(engine, topics, values.misses));
+    await engine.close();
   }
+  if (values.fetched) return 0;
   rows.set(
     'mean',
     columns.map((_, at) => mean([...rows.values()].map((row) => row[at]!))),
@@ -99,6 +107,30 @@ async function measure(engine: Engine, topics: readonly CanonTopic[], showMisses
     replies.filter((reply) => reply instanceof StemmaError && reply.hint?.startsWith('The nearest topics')).length,
     cpu.quantile(0.5),
   ];
+}
+
+async function measureFetched(engine: Engine, corpus: Corpus, topics: readonly CanonTopic[]): Promise<void> {
+  const rows: Record<string, { fetched: number; whole: number }> = {};
+  for (const canon of topics) {
+    const share = (papers: readonly Cited[]) =>
+      Math.round(100 * (1 - missedWorks(canon, papers).length / canon.works.length));
+    const { stages } = await engine.plan({ of: (await engine.subjects(canon.topic))[0] });
+    const whole = share(stages.flatMap(({ papers }) => papers.map(({ paper }) => paper)));
+    try {
+      const { plan, seconds, ...cost } = await fetchAndPlan(corpus, canon.topic);
+      rows[canon.topic] = { fetched: share(plan), whole, ...cost, ...{ seconds: Math.round(seconds) } };
+    } catch (error) {
+      console.log(`${canon.topic} counts as 0: ${error}`);
+      rows[canon.topic] = { fetched: 0, whole };
+    }
+  }
+  console.table(rows);
+  const [fetched, whole] = (['fetched', 'whole'] as const).map((plan) =>
+    mean(Object.values(rows).map((row) => row[plan])),
+  );
+  console.log(
+    `${topics[0]!.field}: the plans have ${fetched!.toFixed(0)} % of the canon when fetched, ${whole!.toFixed(0)} % on the whole field.`,
+  );
 }
 
 function asRefusal(error: unknown): StemmaError {

@@ -23,6 +23,8 @@ export interface StandinOptions extends Conditions {
   readonly corpus: Corpus;
   /** The system's unless given. */
   readonly clock?: Clock;
+  /** Real milliseconds before each answer; 0 unless given. */
+  readonly latencyMs?: number;
   /** None unless given. */
   readonly faults?: FaultOptions;
   /** Whether papers, references and fields are missing as they are out there; true unless given. */
@@ -71,6 +73,7 @@ export async function startStandin(options: StandinOptions): Promise<Standin> {
     clock,
     faults: () => faults,
     log,
+    latencyMs: options.latencyMs ?? 0,
     elsewhere: () => origins.get('elsewhere')!,
   };
   const holes = new Holes(options.holes ?? true);

@@ -5,6 +5,7 @@ import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'n
 import { createServer } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '../../../ingest/sources/http/clock.ts';
 import type { ChosenFault, Faults } from '../faults/faults.ts';
 import { mislabeled, serverError, spoiledPage } from '../faults/faults.ts';
@@ -17,6 +18,7 @@ export interface ListenerSetting {
   readonly clock: Clock;
   readonly faults: () => Faults | null;
   readonly log: LogEntry[];
+  readonly latencyMs: number;
   /** Origin of the host to which the redirect fault leads. */
   readonly elsewhere: () => string;
 }
@@ -66,6 +68,7 @@ async function serve(
   }
   const answer = { ...outcome.answer, headers: { ...admission.headers, ...outcome.answer.headers } };
   entry.status = answer.status;
+  if (setting.latencyMs > 0) await sleep(setting.latencyMs);
   // The slot is free before the last byte is read, or a prompt caller would seem to hold two.
   if (outcome.fault?.kind !== 'slow-drip') leave();
   await deliver(response, answer, outcome.fault, faults?.dripMs ?? [0, 0]);
