@@ -16,10 +16,12 @@ const programs = [
   'ingest/pipeline/pdfs/pdf-worker',
   'data/build/build',
   'docs/site/build',
+  // Tests run these in a process of their own.
+  'cli/cluster-in-worker',
+  'server/read-papers',
 ];
 
-/** @param also modules that tests run in a process of their own */
-export async function bundle(also = []) {
+export async function bundle() {
   const { dependencies, devDependencies } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
   // Names of parts change with what is in them, so those of the last build would stay. Vite builds the page, `docs/site` the documentation.
   for (const name of existsSync(`${root}dist`) ? readdirSync(`${root}dist`) : []) {
@@ -27,7 +29,7 @@ export async function bundle(also = []) {
   }
   await build({
     cwd: root,
-    input: Object.fromEntries([...programs, ...also].map((name) => [name, `${name}.ts`])),
+    input: Object.fromEntries(programs.map((name) => [name, `${name}.ts`])),
     platform: 'node',
     treeshake: { moduleSideEffects: false },
     external: Object.keys({ ...dependencies, ...devDependencies }).map((name) => new RegExp(`^${name}(/|$)`)),

@@ -5,7 +5,7 @@ const slow = [
   'test/{corpus,docs,tools}/**/*.test.ts',
   'test/api/made-up-requests.test.ts',
   'test/unit/ingest/pipeline/import/parquet.test.ts',
-  'test/cli/{backup,backup-workspaces,nothing-lost,own-files,bad-input,bibliographies,check,commands,kill*,lists,review,two-processes}.test.ts',
+  'test/cli/{backup,backup-workspaces,nothing-lost,own-files,bad-input,bibliographies,check,commands,grow,kill*,lists,review,two-processes}.test.ts',
   'test/unit/borders.test.ts',
   'test/unit/graph/export/{other-tools,whole-*}.test.ts',
   'test/unit/ingest/read/{hostile,real-*}.test.ts',
@@ -20,6 +20,8 @@ const shared = {
   pool: 'forks',
   // One process for many files: starting them takes longer than most tests.
   isolate: false,
+  // Compiling the sources again would take a tenth of a run.
+  experimental: { fsModuleCache: true },
 };
 
 /** `npm test` runs `quick`, `npm run test:slow` the rest. Neo4j and the browser have configurations of their own. */

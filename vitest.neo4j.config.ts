@@ -11,5 +11,6 @@ export default defineConfig({
     hookTimeout: 120_000,
     teardownTimeout: 30_000,
     pool: 'forks',
+    experimental: { fsModuleCache: true },
   },
 });

@@ -11,12 +11,14 @@ const project = fileURLToPath(new URL('..', import.meta.url));
 const folders = ['graph', 'ingest', 'app', 'server', 'cli', 'data', 'docs', 'web'];
 const compiled = /\.(ts|tsx|css|html|md)$/;
 
-/** Whether `root` is a checkout with a source file newer than the last build. An installed package has no sources. */
-export function isStale(root) {
+/**
+ * Whether `root` is a checkout with a source file newer than the last build. An installed package has no sources.
+ * @param output the file in `dist` that dates the build; `npm run build` writes the page last
+ */
+export function isStale(root = project, output = 'web/index.html') {
   if (!existsSync(join(root, 'tsconfig.json'))) return false;
   if (!existsSync(join(root, 'dist', 'cli', 'main.js'))) return true;
-  // `npm run build` writes this file last.
-  const built = statSync(join(root, 'dist', 'web', 'index.html'), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const built = statSync(join(root, 'dist', output), { throwIfNoEntry: false })?.mtimeMs ?? 0;
   return folders.some((folder) =>
     readdirSync(join(root, folder), { recursive: true }).some(
       (file) => compiled.test(file) && statSync(join(root, folder, file)).mtimeMs > built,

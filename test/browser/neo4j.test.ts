@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Neo4jServer, startNeo4j } from '../support/neo4j-server.ts';
-import { runCli } from '../support/run-cli.ts';
+import { addDemo, runCli } from '../support/run-cli.ts';
 import { demo, journeys } from './journeys.ts';
 import { type Served, serve } from './served.ts';
 import { expect, test } from './support.ts';
@@ -35,8 +35,9 @@ test.describe('on Neo4j', () => {
       STEMMA_NEO4J_USER: neo4j.user,
       STEMMA_NEO4J_PASSWORD: neo4j.password,
     };
-    const ingested = await runCli(['ingest', '--bundled'], { home, env });
-    expect(ingested, ingested.stderr).toMatchObject({ code: 0 });
+    await addDemo(home);
+    const copied = await runCli(['copy', neo4j.url], { home, env });
+    expect(copied, copied.stderr).toMatchObject({ code: 0 });
     served = await serve(home, { env });
     // The page waits for the subjects, which a server looks for as soon as it runs: here beside a database that shares its cores.
     await fetch(`${served.url}/api/clusters?stubs=true`);

@@ -72,6 +72,9 @@ export async function placeOf(page: Page, id: string): Promise<{ x: number; y: n
 /** Violations of WCAG 2.2 AA, as lines that say where. */
 export async function violations(page: Page): Promise<string[]> {
   const { violations: found } = await new AxeBuilder({ page })
+    // The page has no frames, so axe needs no second page; and describing all that passed takes longer than the checks.
+    .setLegacyMode()
+    .options({ resultTypes: ['violations'] })
     .withTags(['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa', 'best-practice'])
     .analyze();
   return found.flatMap(({ id, help, nodes }) =>

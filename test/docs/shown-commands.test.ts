@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { NODE_OPTIONS, runCli } from '../support/run-cli.ts';
+import { addDemo, NODE_OPTIONS } from '../support/run-cli.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 import { consoleBlocks, firstLines, shown, toolCalls } from './console-blocks.ts';
 
@@ -21,8 +21,7 @@ let bundled: string;
 
 beforeAll(async () => {
   bundled = await mkdtemp(join(tmpdir(), 'stemma-docs-'));
-  const { code, stderr } = await runCli(['ingest', '--bundled'], { home: bundled });
-  expect([code, stderr]).toEqual([0, expect.any(String)]);
+  await addDemo(bundled);
 }, 300_000);
 
 afterAll(() => rm(bundled, { recursive: true }));

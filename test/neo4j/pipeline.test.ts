@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { readmeQueries } from '../support/neo4j/readme-queries.ts';
 import { clearDatabase, connect } from '../support/neo4j-server.ts';
-import { runCli, servedAt, startCli } from '../support/run-cli.ts';
+import { addDemo, runCli, servedAt, startCli } from '../support/run-cli.ts';
 import { Wire } from '../support/wire.ts';
 
 const server = inject('neo4j');
@@ -30,7 +30,7 @@ describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
   }, async () => {
     const sqlite = { home };
     const onNeo4j = { home, env: neo4j };
-    expect((await runCli(['ingest', '--bundled'], sqlite)).code).toBe(0);
+    await addDemo(home);
     const first = await runCli(['ingest', '--bundled'], onNeo4j);
     expect(first).toMatchObject({ code: 0 });
     const again = await runCli(['ingest', '--bundled'], onNeo4j);

@@ -1,6 +1,7 @@
-/** Bundles the program once, before the tests that run it as its user does. */
+/** Bundles the program for the tests that run it as its user does, unless the bundle is up to date. */
 import { bundle } from '../../bundle.mjs';
+import { isStale } from '../../cli/build-if-stale.mjs';
 
 export default async function buildProgram(): Promise<void> {
-  await bundle(['cli/cluster-in-worker', 'server/read-papers']);
+  if (isStale(undefined, 'cli/main.js')) await bundle();
 }

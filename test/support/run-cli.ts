@@ -1,5 +1,6 @@
 /** Runs the compiled `stemma` command in a process of its own, with a home folder of its own. */
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 
 const main = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
@@ -52,4 +53,13 @@ export function servedAt(child: ChildProcess): Promise<string> {
     });
     child.on('close', (code) => reject(new Error(`ended with ${code} before it served: ${text}`)));
   });
+}
+
+/** Fills an empty home as a first start does: with the demo that `npm run build` prepared, or else by ingesting it. */
+export async function addDemo(home: string): Promise<void> {
+  const server = startCli(['start', '--port', '0'], { home });
+  server.stderr!.resume();
+  await servedAt(server);
+  server.kill('SIGTERM');
+  await once(server, 'close');
 }

@@ -9,7 +9,7 @@ import { mathSymbols } from '../../graph/model/tex-math.ts';
 import { fieldCorpus, readWorks } from '../standin/corpus/field.ts';
 import { startStandin } from '../standin/start-standin.ts';
 import { describeCorpus } from '../support/corpus.ts';
-import { runCli } from '../support/run-cli.ts';
+import { addDemo, runCli } from '../support/run-cli.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 import { hardCases } from '../unit/graph/export/hard-cases.ts';
 import { readAndExport } from '../unit/graph/export/read-and-export.ts';
@@ -71,7 +71,7 @@ it('compiles the hard cases, every symbol and every Latin letter', long, async (
 it('compiles all of what builds on Paxos', long, async () => {
   const home = await temporaryFolder();
   const run = async (...args) => (await runCli(args, { home })).stdout;
-  await run('ingest', '--bundled');
+  await addDemo(home);
   const printed = await compile((format) => run('export', '--ask', 'what builds on Paxos', '--format', format));
   const { answer } = JSON.parse(await run('ask', 'what builds on Paxos', '--json'));
   expect(printed).toHaveLength(answer.truncated.total);
