@@ -38,6 +38,8 @@ import {
 } from '../ingest/index.ts';
 import type { Online } from './online.ts';
 import { packageVersion } from './package-version.ts';
+import { refuseListText } from './refuse-list-text.ts';
+import type { TextInput } from './stemma.ts';
 
 export interface IngestPlan {
   readonly inputs: readonly Input[];
@@ -73,7 +75,7 @@ export async function bundledPlan(online: Online | null = null): Promise<IngestP
  * @param options.names false: short names and known links do not count, titles alone decide
  */
 export async function listsPlan(
-  lists: readonly string[],
+  lists: readonly (string | TextInput)[],
   options: {
     bibliographies: readonly string[];
     names: boolean;
@@ -161,10 +163,16 @@ interface GivenOptions {
 }
 
 /** Each list once, however often it is named; papers named one by one are one list. */
-async function readGivenLists(names: readonly string[], options: GivenOptions): Promise<ListText[]> {
+async function readGivenLists(names: readonly (string | TextInput)[], options: GivenOptions): Promise<ListText[]> {
   const given = new Map<string, ListText>();
   const keys: string[] = [];
   for (const name of names) {
+    if (typeof name !== 'string') {
+      const list = await postedList(name);
+      given.set(list.origin, list);
+      continue;
+    }
+    refuseListText(name);
     const topic = existsSync(name) ? null : topicIn(name);
     const key = topic === null ? (namedIdentifier(name) ?? namedTitle(name)) : null;
     if (key !== null) keys.push(key);

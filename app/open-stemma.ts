@@ -1,53 +1,113 @@
 /** Assembles the library from the parts that the commands and the server use. */
+import { existsSync } from 'node:fs';
 import { z } from 'zod';
-import { questionText } from '../graph/answers/parameters.ts';
+import { paperLimit, questionText } from '../graph/answers/parameters.ts';
 import { type Question, question as typedQuestion } from '../graph/answers/question.ts';
-import { inputSchema, questionContext } from '../graph/catalog/definition.ts';
+import { inputSchema, questionContext, sayMeanings } from '../graph/catalog/definition.ts';
 import { questionNames, questions } from '../graph/catalog/questions.ts';
 import { parseExportFormat } from '../graph/export/export-formats.ts';
 import { exportSelection, type Selection } from '../graph/export/export-selection.ts';
 import { type Answered, answerOf, ask, askTyped, namedPaper, type QuestionOf, StemmaError } from '../graph/index.ts';
-import type { IngestReport, Stores } from '../ingest/index.ts';
+import { checkListSize } from '../graph/model/input-limits.ts';
+import { findingKinds, type IngestEvent, type IngestReport, type Stores } from '../ingest/index.ts';
+import { checkFile } from './check.ts';
+import { coverageOf } from './checked-file.ts';
 import { type Config, readConfig } from './config.ts';
 import { expandPapers, isIncomplete, type Noted } from './grow.ts';
 import { holdEngine } from './held-engine.ts';
 import { executePlan, listsPlan } from './ingest-plan.ts';
-import { describeOnline, openOnline } from './online.ts';
+import { describeOnline, type Online, openOnline } from './online.ts';
 import { workspaceInUse } from './session.ts';
-import type { CallOptions, ExportRequest, IngestOptions, Report, Stemma, StemmaOptions } from './stemma.ts';
+import type {
+  AmbiguousName,
+  AskResult,
+  CallOptions,
+  CheckOptions,
+  CheckResult,
+  ExportRequest,
+  IngestOptions,
+  ProgressOptions,
+  QuestionKind,
+  Report,
+  Stemma,
+  StemmaOptions,
+  TextInput,
+} from './stemma.ts';
 import { createWorkspace, listWorkspaces, workspaceName } from './workspaces.ts';
+
+const name = z.string().min(1);
+const listInput = z.union([name, z.strictObject({ name, text: z.string(), format: name.optional() })], {
+  error: 'Expected a file, URL, identifier or title, or { name, text }',
+});
 
 /** Opens a workspace. Close it when you are done. */
 export async function openStemma(options: StemmaOptions = {}): Promise<Stemma> {
   const config = await configFor(options);
   const held = await holdEngine(config);
 
-  function answer<A extends Question['ask']>(
-    question: string | QuestionOf<A>,
-    call?: CallOptions,
-  ): Promise<Answered<A>>;
-  async function answer(question: string | Question, call: CallOptions = {}): Promise<Answered> {
+  function hooksOf({
+    signal = new AbortController().signal,
+    onProgress = options.onProgress,
+  }: CallOptions & ProgressOptions): Hooks {
+    const onEvent = (event: IngestEvent) => {
+      if (event.type !== 'stage') return;
+      onProgress?.({
+        stage: event.stage,
+        done: event.done,
+        total: event.total,
+        secondsLeft: event.secondsLeft ?? null,
+      });
+    };
+    return { signal, onEvent };
+  }
+
+  function answer<A extends QuestionKind>(question: string | QuestionOf<A>, call?: CallOptions): Promise<AskResult<A>>;
+  async function answer(
+    question: string | Question,
+    call: CallOptions = {},
+  ): Promise<Answered & { kind: QuestionKind }> {
     const { engine } = await held.current();
-    if (typeof question !== 'string') return askTyped(engine, checked(typedQuestion, question), call.signal);
-    return answerOf(await ask(engine, checked(questionText, question), { thisYear: thisYear(), ...call }));
+    const answered =
+      typeof question === 'string'
+        ? answerOf(await ask(engine, checked(questionText, question), { thisYear: thisYear(), ...call }))
+        : await askTyped(engine, checked(typedQuestion, question), call.signal);
+    return { kind: answered.question.ask, ...answered };
   }
 
   return {
     ingest: async (inputs, how = {}) => {
       const { stores } = await held.current();
-      return reportOf(stores, await ingestInputs(config, stores, namesIn(inputs), how));
+      const given = checked(z.array(listInput).min(1), [inputs].flat());
+      return withOnline(config, how, async (online) => {
+        const report = await ingestInputs(config, stores, given, { online }, hooksOf(how));
+        return reportOf(stores, { ...report, notes: describeOnline(report.online, online) });
+      });
     },
-    expand: async (papers, how) => {
+    expand: async (papers, how = {}) => {
       const { stores, engine } = await held.current();
-      const ids = await Promise.all(namesIn(papers).map(async (name) => (await namedPaper(engine, name)).id));
-      return reportOf(stores, await expandPapers(config, stores, ids, how));
+      const names = checked(z.array(name).min(1), [papers].flat());
+      const ids = await Promise.all(names.map(async (each) => (await namedPaper(engine, each)).id));
+      return reportOf(stores, await expandPapers(config, stores, ids, { ...how, ...hooksOf(how) }));
     },
     ask: answer,
-    query: async (name, input, { signal } = {}) => {
-      checked(z.enum(questionNames), name);
+    query: async (question, input, { signal } = {}) => {
+      checked(z.enum(questionNames), question);
       const { engine } = await held.current();
-      return questions[name].handle(checked(inputSchema(questions[name]), input), questionContext(engine, signal));
+      const ambiguous: AmbiguousName[] = [];
+      const context = questionContext(engine, signal, (name, [taken, ...others]) => {
+        if (others.length > 0) ambiguous.push({ name, taken, others, message: sayMeanings(name, taken, others) });
+      });
+      const answer = await questions[question].handle(checked(inputSchema(questions[question]), input), context);
+      return { ...answer, ...(ambiguous.length > 0 && { ambiguous }) };
     },
+    search: async (words, { limit = 20, signal } = {}) => {
+      signal?.throwIfAborted();
+      const query = checked(z.object({ words: questionText, limit: paperLimit }), { words, limit });
+      return (await held.current()).engine.search(query.words, query.limit);
+    },
+    lists: async () => (await held.current()).engine.lists(),
+    check: async (list, how = {}) =>
+      check(config, (await held.current()).stores, checked(listInput, list), how, hooksOf(how)),
     export: async (request, { signal } = {}) =>
       exportSelection(
         (await held.current()).engine,
@@ -75,25 +135,66 @@ async function configFor({ home, workspace, store, offline }: StemmaOptions): Pr
   return workspaceInUse(config, store);
 }
 
-async function ingestInputs(
+interface Hooks {
+  readonly signal: AbortSignal;
+  readonly onEvent: (event: IngestEvent) => void;
+}
+
+async function withOnline<T>(
   config: Config,
-  stores: Stores,
-  inputs: readonly string[],
-  options: IngestOptions,
-): Promise<Noted<IngestReport>> {
-  const { depth, citations, sources, signal = new AbortController().signal } = options;
+  { depth, citations, sources }: IngestOptions,
+  work: (online: Online) => Promise<T>,
+): Promise<T> {
   const online = openOnline(config, {
     ...(sources === undefined ? {} : { sources }),
     ...(depth === undefined ? {} : { depth: String(depth) }),
     ...(citations === undefined ? {} : { citations: String(citations) }),
   });
   try {
-    const plan = await listsPlan(inputs, { bibliographies: [], names: true, online });
-    const report = (await executePlan(stores, plan, { always: true, home: config.home, onEvent: () => {}, signal }))!;
-    return { ...report, notes: describeOnline(report.online, online) };
+    return await work(online);
   } finally {
     await online.open.close();
   }
+}
+
+async function ingestInputs(
+  { home }: Config,
+  stores: Stores,
+  inputs: readonly (string | TextInput)[],
+  how: { readonly online: Online; readonly asManuscript?: boolean },
+  hooks: Hooks,
+): Promise<IngestReport> {
+  for (const input of inputs) if (typeof input !== 'string') checkListSize(input.name, Buffer.byteLength(input.text));
+  const plan = await listsPlan(inputs, { bibliographies: [], names: true, ...how });
+  return (await executePlan(stores, plan, { ...hooks, always: true, home }))!;
+}
+
+function check(
+  config: Config,
+  stores: Stores,
+  list: string | TextInput,
+  { only, links = true }: CheckOptions,
+  hooks: Hooks,
+): Promise<CheckResult> {
+  const kinds = checked(z.array(z.enum(findingKinds)).optional(), only);
+  const isStored = typeof list === 'string' && !existsSync(list) && stores.library.lists.find(list) !== undefined;
+  return withOnline(config, {}, async (online) => {
+    const ingested = isStored
+      ? undefined
+      : await ingestInputs(config, stores, [list], { online, asManuscript: true }, hooks);
+    hooks.signal.throwIfAborted();
+    const name = typeof list === 'string' ? list : list.name;
+    const ids = [ingested?.lists[0]?.id ?? name];
+    const file = await checkFile(stores, { ids, name, ingested, online, home: config.home, kinds, links });
+    const notes = [
+      ...(online.offline
+        ? ['Offline: no source was asked and no link was requested.']
+        : describeOnline(file.online, online)),
+      ...file.unchecked.map(({ url, why }) => `${url} was not checked: ${why}.`),
+    ];
+    const { findings, accepted, patch } = file;
+    return { list: file.list, findings, accepted, patch, complete: coverageOf(file) === 'all', notes };
+  });
 }
 
 async function reportOf({ graph }: Stores, report: Noted<IngestReport>): Promise<Report> {
@@ -113,8 +214,6 @@ function selectionOf(request: ExportRequest): Selection {
 }
 
 const thisYear = (): number => new Date().getFullYear();
-const namesIn = (given: string | readonly string[]): string[] =>
-  checked(z.array(z.string().min(1)).min(1), [given].flat());
 
 function checked<S extends z.ZodType>(schema: S, value: unknown): z.output<S> {
   const result = schema.safeParse(value);

@@ -1,6 +1,7 @@
 /** The one door to ingest for server and command line. */
 
 export { writeWhole } from '../graph/files/write-whole.ts';
+export { type Edit, type Finding as ListFinding, type FindingKind, findingKinds } from '../graph/model/finding.ts';
 export {
   backUpLibrary,
   extractFromBackup,
@@ -25,7 +26,6 @@ export { migrateNeo4j } from './library/upgrade/former-neo4j.ts';
 export { openBibtexFile } from './pipeline/bibtex-file.ts';
 export { acceptFindings, splitAccepted } from './pipeline/check/accepted.ts';
 export { type CheckReport, type CheckRequest, checkList } from './pipeline/check/check-list.ts';
-export { type Edit, type Finding as ListFinding, type FindingKind, findingKinds } from './pipeline/check/finding.ts';
 export { patchOf } from './pipeline/check/patch.ts';
 export { findingsSince, type Since } from './pipeline/check/since.ts';
 export { examine } from './pipeline/doctor/examine.ts';

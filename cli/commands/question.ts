@@ -1,6 +1,6 @@
 /** Runs the command of a question of the catalog: `stemma tree`, `stemma path` and the others. */
 import { printable } from '../../app/printable.ts';
-import { inputSchema, questionContext } from '../../graph/catalog/definition.ts';
+import { inputSchema, questionContext, sayMeanings } from '../../graph/catalog/definition.ts';
 import { fromText } from '../../graph/catalog/from-text.ts';
 import { type QuestionName, questions } from '../../graph/catalog/questions.ts';
 import { StemmaError, type Subject } from '../../graph/index.ts';
@@ -44,12 +44,7 @@ export function checkedInput(name: QuestionName, given: GivenOptions): Record<st
 
 /** Says on standard error what else a name may mean. */
 export function reportMeanings(name: string, [likeliest, ...others]: readonly [Subject, ...Subject[]]): void {
-  const also = others.slice(0, 3).map((other) => `the ${other.kind} "${other.text}"`);
-  if (also.length > 0) {
-    process.stderr.write(
-      printable(`"${name}" is taken as a ${likeliest.kind}; it may also mean ${also.join(', ')}.\n`),
-    );
-  }
+  if (others.length > 0) process.stderr.write(printable(`${sayMeanings(name, likeliest, others)}\n`));
   const cut = largeTopicNote(likeliest);
   if (cut !== null) process.stderr.write(printable(`${cut}\n`));
 }

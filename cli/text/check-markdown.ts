@@ -1,8 +1,9 @@
 /** What `stemma check` found, as a comment on a pull request. */
+
+import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
 import { printable } from '../../app/printable.ts';
 import type { ListFinding } from '../../ingest/index.ts';
 import { resultInWords, uncheckedInWords } from './check-text.ts';
-import { type CheckedFile, coverageOf } from './checked-file.ts';
 import { counted } from './report.ts';
 
 /** GitHub takes comments of 65,536 characters. */

@@ -1,9 +1,9 @@
 /** Findings as SARIF 2.1.0, which GitHub and other code hosts show beside the lines of a list. */
 
 import { sep } from 'node:path';
+import type { CheckedFile } from '../../app/checked-file.ts';
 import { packageVersion } from '../../app/package-version.ts';
 import type { FindingKind, ListFinding } from '../../ingest/index.ts';
-import type { CheckedFile } from './checked-file.ts';
 
 const rules: Readonly<Record<FindingKind, string>> = {
   retracted: 'The paper was retracted or withdrawn',

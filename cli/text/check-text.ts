@@ -1,5 +1,5 @@
 /** What `stemma check` found: where and about what, in the form that editors and terminals make links of, and below it why. */
-import { type CheckedFile, coverageOf } from './checked-file.ts';
+import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
 import { counted } from './report.ts';
 
 const shownUnchecked = 5;

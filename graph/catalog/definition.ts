@@ -78,3 +78,9 @@ export function questionContext(
   };
   return { engine, signal, subject };
 }
+
+/** Says how a name with several meanings was taken. */
+export function sayMeanings(name: string, taken: Subject, others: readonly Subject[]): string {
+  const also = others.slice(0, 3).map(({ kind, text }) => `the ${kind} "${text}"`);
+  return `"${name}" is taken as ${taken.kind === 'author' ? 'an' : 'a'} ${taken.kind}; it may also mean ${also.join(', ')}.`;
+}

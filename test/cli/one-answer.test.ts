@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { openStemma } from '../../app/index.ts';
 import { questionNames, questions } from '../../graph/catalog/questions.ts';
 import { NODE_OPTIONS, runCli, servedAt, startCli } from '../support/run-cli.ts';
@@ -60,9 +60,13 @@ it('runs the example of the manual', () => {
 it.each(questionNames)('%s has one answer', async (name) => {
   const { http, command, tool } = questions[name];
   const given = Object.entries(inputs[name]);
-  const answer = JSON.parse(JSON.stringify(await open.stemma.query(name, inputs[name])));
+  const { ambiguous = [], ...answer } = JSON.parse(JSON.stringify(await open.stemma.query(name, inputs[name])));
   const args = given.flatMap(([key, value]) => (command.arguments.includes(key) ? [value] : [`--${key}`, `${value}`]));
-  expect(JSON.parse((await runCli([name, ...args, '--json'], { home })).stdout)).toEqual(answer);
+  const { stdout, stderr } = await runCli([name, ...args, '--json'], { home });
+  expect(JSON.parse(stdout)).toEqual(answer);
+  expect(ambiguous.map(({ message }) => message)).toEqual(
+    stderr.split('\n').filter((line) => line.includes('may also mean')),
+  );
   const response = await fetch(new URL(`${http.split('?')[0]}?${new URLSearchParams(given)}`, open.url));
   expect(await response.json()).toEqual(answer);
   const named = Object.fromEntries(given.map(([key, value]) => [tool?.names?.[key] ?? key, value]));
@@ -85,7 +89,43 @@ it('rejects invalid calls of the library with a code', async () => {
     () => stemma.query('none', {}),
     () => stemma.ingest([]),
     () => stemma.export({}),
+    () => stemma.ingest({ name: 'no-text.bib' }),
+    () => stemma.ingest('@book{tufte, title = {Envisioning Information}, year = 1990}'),
+    () => stemma.ingest('- Paxos Made Simple\n- Paxos Made Live'),
+    () => stemma.search(' '),
+    () => stemma.check('reading-list', { only: ['typos'] }),
   ]) {
     await expect(call()).rejects.toMatchObject({ name: 'StemmaError', code: 'bad-input' });
   }
+});
+
+it('says which meaning of a name it took, and answers for another one', async () => {
+  const stemma = await openStemma({ home: join(folder, 'namesakes'), offline: true });
+  onTestFinished(stemma.close);
+  const text = `@article{a, title = {Orchid: Growing Plants Indoors}, author = {Ames, Ann}, year = 2001}
+    @article{b, title = {Orchid: A Compiler for Arrays}, author = {Bell, Bo}, year = 2015}`;
+  await stemma.ingest({ name: 'two.bib', text });
+  const { ambiguous, root } = await stemma.query('similar', { of: 'Orchid' });
+  expect(ambiguous).toMatchObject([{ name: 'Orchid', taken: { papers: [root.id] } }]);
+  const other = await stemma.ask({ ask: 'similar', of: ambiguous[0].others[0] });
+  expect([other.kind, root.year + other.answer.root.year]).toEqual(['similar', 2001 + 2015]);
+  expect(await stemma.query('similar', { of: root.id })).not.toHaveProperty('ambiguous');
+});
+
+it('replaces a text by the next of its name, and checks it as text or by its id', async () => {
+  const stages = [];
+  const stemma = await openStemma({
+    home: join(folder, 'texts'),
+    offline: true,
+    onProgress: ({ stage }) => stages.push(stage),
+  });
+  onTestFinished(stemma.close);
+  const line = '- Lamport: Paxos Made Simple. 2001\n';
+  await stemma.ingest({ name: 'mine.md', text: line });
+  expect(stages).toContain('merge');
+  const checked = await stemma.check({ name: 'mine.md', text: line + line }, { only: ['repeated'] });
+  expect(checked.findings).toMatchObject([{ kind: 'repeated', line: 2 }]);
+  expect(await stemma.lists()).toMatchObject([{ id: checked.list.id, entries: 2 }]);
+  expect((await stemma.check(checked.list.id, { only: ['repeated'] })).findings).toEqual(checked.findings);
+  await expect(stemma.check('no-such-list')).rejects.toMatchObject({ code: 'not-found' });
 });

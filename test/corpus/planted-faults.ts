@@ -1,6 +1,7 @@
 /** Faults planted in a real list, each in a line of its own, and the papers and pages that make them faults. */
+
+import type { FindingKind } from '../../graph/model/finding.ts';
 import { fold } from '../../graph/model/folding.ts';
-import type { FindingKind } from '../../ingest/pipeline/check/finding.ts';
 import type { Entry } from '../standin/corpus/corpus.ts';
 import { pickOf } from '../standin/seeded.ts';
 import type { Page } from '../standin/web.ts';

@@ -1,11 +1,11 @@
 /** Findings that are as the list's maintainer wants them: they stand among the decisions beside the list, and are not reported again. */
 
 import { writeWhole } from '../../../graph/files/write-whole.ts';
+import type { Finding } from '../../../graph/model/finding.ts';
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
 import { noDecisions, parseDecisions } from '../../library/decisions/decisions.ts';
 import { withAccepted } from '../../library/decisions/decisions-edit.ts';
 import { findDecisions } from '../../library/decisions/decisions-file.ts';
-import type { Finding } from './finding.ts';
 import { findingKey } from './since.ts';
 
 type List = Pick<ReadingList, 'id' | 'origin'>;

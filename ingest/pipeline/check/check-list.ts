@@ -1,11 +1,12 @@
 /** Checks a reading list that the library has: what is wrong with its lines, and what it lacks. */
+
+import type { Finding, FindingKind } from '../../../graph/model/finding.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { Stores } from '../../library/stores.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { namedParts, type PartsMissing } from '../online/parts-missing.ts';
 import { askLinks, type LinkOptions } from './ask-links.ts';
 import { CheckedList } from './checked-list.ts';
-import type { Finding, FindingKind } from './finding.ts';
 import { addressesOf, links } from './links.ts';
 import { missing } from './missing.ts';
 import { misspeltTitle } from './misspelt-title.ts';

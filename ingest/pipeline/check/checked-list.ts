@@ -1,4 +1,6 @@
 /** A list as the checks see it: each entry with what was read in it, the papers that it means, and its place in the text. */
+
+import type { Edit } from '../../../graph/model/finding.ts';
 import type { PaperRecord, ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
@@ -6,7 +8,6 @@ import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import { itemsOfStored } from '../review/stored-items.ts';
-import type { Edit } from './finding.ts';
 
 export interface CheckedEntry {
   readonly entry: StoredEntry;

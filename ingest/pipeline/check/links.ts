@@ -1,9 +1,10 @@
 /** Links that are dead, lead elsewhere, or have moved for good. */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
 import type { LinkAnswer } from './ask-links.ts';
 import { type CheckedEntry, type CheckedList, titleOf } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 /** Hosts that keep their addresses for good. */
 const persistent = /(?:^|\.)(?:doi\.org|handle\.net|purl\.org|arxiv\.org)$/;

@@ -1,11 +1,11 @@
 /** Papers that hold a list together and are not on it: many of its papers cite them. */
 
+import type { Finding } from '../../../graph/model/finding.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { describePaper } from '../../../graph/model/paper-label.ts';
 import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import type { CheckedList } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 /** So many papers of the list cite it at least, and so large a share of those whose references are known. */
 const leastCiting = 3;

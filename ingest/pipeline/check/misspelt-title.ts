@@ -1,8 +1,9 @@
 /** Titles with a typing error: a word that no title has, in place of one that the paper's own title has. */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import { type CheckedEntry, type CheckedList, titleOf } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 import { type Slip, titleSlips } from './title-slips.ts';
 
 export async function misspeltTitle(list: CheckedList, graph: GraphStore): Promise<Finding[]> {

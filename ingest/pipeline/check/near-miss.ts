@@ -2,6 +2,8 @@
  * Lines that an ingest left open though a collection at hand knows the paper: they misspell its title, or give it another
  * year. Nothing is said of a line whose authors are other people's.
  */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { describePaper, surname } from '../../../graph/model/paper-label.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
@@ -11,7 +13,6 @@ import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { sourceCandidates } from '../resolve/candidates.ts';
 import { resolveMention } from '../resolve/resolve-mention.ts';
 import type { CheckedEntry, CheckedList } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 import { isYearSlip, titleSlips } from './title-slips.ts';
 
 /** From here on a title by the same people may be the one that is meant. */

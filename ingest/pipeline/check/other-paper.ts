@@ -1,5 +1,6 @@
 /** Lines whose identifier leads to a paper with quite another title than the line gives. */
 import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
+import type { Finding } from '../../../graph/model/finding.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
@@ -8,7 +9,6 @@ import type { Library } from '../../library/library.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';
 import { sharedWords } from '../online/check-records.ts';
 import type { CheckedList } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 /** A shorter text is a paper's nickname as often as its title. */
 const minWords = 4;

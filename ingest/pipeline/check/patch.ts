@@ -1,6 +1,6 @@
 /** Edits of a text as a unified diff, which `git apply` and `patch` take. Every byte that no edit names stays as it is. */
 import { createPatch, OMIT_HEADERS } from 'diff';
-import type { Edit } from './finding.ts';
+import type { Edit } from '../../../graph/model/finding.ts';
 
 /**
  * @param text the file as it is, byte order mark and line ends included

@@ -1,8 +1,9 @@
 /** Lines that name a paper as a preprint, though it has appeared since. */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import type { PaperRecord } from '../../../graph/model/paper.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 const publishedTypes: ReadonlySet<string> = new Set(['article-journal', 'paper-conference', 'chapter', 'book']);
 const preprintServer = /\b(?:arxiv|corr|preprint|biorxiv|medrxiv|ssrn)\b/i;

@@ -1,10 +1,11 @@
 /** Papers that two lines name. A list that shows its papers twice on purpose, by subject and by year, is left alone; a bibliography has no such arrangement. */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { isDecorated, normalizeTitle } from '../../titles.ts';
 import { type CheckedEntry, type CheckedList, titleOf } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 /** So many papers before and behind a line show whether it stands in such a second arrangement. */
 const neighbours = 3;

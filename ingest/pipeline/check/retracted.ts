@@ -1,6 +1,7 @@
 /** Papers that were retracted or withdrawn, unless the line says so itself. */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 const said = { markdown: 'retracted', html: 'retracted', text: 'retracted' };
 

@@ -1,5 +1,5 @@
 /** What is new in a list that was checked before: findings that an earlier version of it did not have. */
-import type { Finding } from './finding.ts';
+import type { Finding } from '../../../graph/model/finding.ts';
 
 export interface Former {
   readonly findings: readonly Finding[];

@@ -2,13 +2,14 @@
  * Lines that name a paper or book which nobody could find, or for which there are several. Nothing is said where the list is
  * right and only sources know too little: a book in a shop, an article on the web, a title that is known as it is printed.
  */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { MatchCandidate } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { PartsMissing } from '../online/parts-missing.ts';
 import type { CheckedEntry, CheckedList } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 
 /** From here on a title is worth a look. */
 const near = 0.85;

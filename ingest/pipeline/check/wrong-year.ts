@@ -2,10 +2,11 @@
  * Years that no version of a paper can have. A report comes before its conference and a journal's version years after, and
  * sources know the later ones better: an earlier year is wrong only when the line links to the very version that has another.
  */
+
+import type { Finding } from '../../../graph/model/finding.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { yearOfArxiv } from '../online/arxiv-year.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
-import type { Finding } from './finding.ts';
 import { isYearSlip } from './title-slips.ts';
 
 /** Share of the papers citing a work that print the year from which it counts as one of its years. */

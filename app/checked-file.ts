@@ -1,5 +1,5 @@
 /** What `stemma check` found in one file, for all formats. */
-import type { CheckReport, Since } from '../../ingest/index.ts';
+import type { CheckReport, Since } from '../ingest/index.ts';
 
 /** A list that was checked, as the formats print it. */
 export interface CheckedFile extends CheckReport {
