@@ -22,8 +22,8 @@ export type { Question, QuestionOf } from './answers/question.ts';
 export type { PrerequisitesAnswer, SimilarAnswer } from './answers/reading.ts';
 export type { Story } from './answers/story.ts';
 export type { Plan, Subject } from './answers/study.ts';
-export type { Answer, Answers } from './engine/answer-question.ts';
-export { answeredPapers, foundPapers } from './engine/answered-papers.ts';
+export type { Answer, Answers } from './catalog/answer-question.ts';
+export { answeredPapers, foundPapers } from './catalog/answered-papers.ts';
 export {
   type Answered,
   type Asked,
@@ -33,7 +33,7 @@ export {
   listed,
   type SaidQuestion,
   understandText,
-} from './engine/ask.ts';
+} from './catalog/ask.ts';
 export type { Engine, EngineOptions } from './engine/engine.ts';
 export type { Bibliography, OwnReference } from './engine/library-view.ts';
 export { nextTurn } from './engine/memory/next-turn.ts';

@@ -9,8 +9,8 @@ export type Shape = Readonly<Record<string, z.ZodType>>;
 export interface QuestionContext {
   readonly engine: Engine;
   readonly signal: AbortSignal | undefined;
-  /** The likeliest meaning of a name. @throws StemmaError `not-found` */
-  subject(name: string): Promise<Subject>;
+  /** The likeliest meaning of a name; a typed question gives its subjects as they are. @throws StemmaError `not-found` */
+  subject(name: string | Subject): Promise<Subject>;
 }
 
 /** Where one interface was released with other names or defaults than the question's own. */
@@ -71,7 +71,8 @@ export function questionContext(
   signal?: AbortSignal,
   onName?: (name: string, meanings: readonly [Subject, ...Subject[]]) => void,
 ): QuestionContext {
-  const subject = async (name: string) => {
+  const subject = async (name: string | Subject) => {
+    if (typeof name !== 'string') return name;
     const meanings = await engine.subjects(name, signal);
     onName?.(name, meanings);
     return meanings[0];

@@ -1,47 +1,22 @@
 /** Questions in words, and typed ones: what is asked and what comes back. */
 import { z } from 'zod';
-import { clusters } from '../../graph/answers/clusters.ts';
-import { authors, comparison, systems } from '../../graph/answers/comparison.ts';
-import { lineage } from '../../graph/answers/lineage.ts';
-import { mostCited } from '../../graph/answers/most-cited.ts';
 import { opening, paper, paperDetails, paperPage } from '../../graph/answers/paper.ts';
-import { paths } from '../../graph/answers/paths.ts';
+import { questionText } from '../../graph/answers/parameters.ts';
 import { question } from '../../graph/answers/question.ts';
-import { prerequisites, similar } from '../../graph/answers/reading.ts';
-import { story } from '../../graph/answers/story.ts';
-import { plan } from '../../graph/answers/study.ts';
+import { definitionOf } from '../../graph/catalog/answer-question.ts';
 
 const said = z.string().describe('The question in words, as it was understood');
 
 export const saidQuestions = z.array(z.strictObject({ question, said }));
 
-export const askQuery = z.strictObject({
-  q: z
-    .string()
-    .trim()
-    .min(1)
-    .max(1000)
-    .describe('A question in plain English, such as "what builds on Paxos since 2010"'),
-});
+export const askQuery = z.strictObject({ q: questionText });
 
 export const askBody = z.strictObject({ question }).meta({ id: 'TypedQuestion' });
 
+const kinds = question.options.flatMap(({ shape: { ask } }) => ('options' in ask ? ask.options : [ask.value]));
+const answers = new Set(kinds.filter((kind) => kind !== 'paper').map((kind) => definitionOf(kind).answer));
 const answer = z
-  .union([
-    authors,
-    clusters,
-    comparison,
-    lineage,
-    mostCited,
-    paperDetails,
-    paperPage.extend({ opening }),
-    paths,
-    plan,
-    prerequisites,
-    similar,
-    story,
-    systems,
-  ])
+  .union([...answers, paperDetails, paperPage.extend({ opening })])
   .describe('What the route of this question gives');
 
 const also = saidQuestions.exactOptional().describe('What the text may mean too, less likely');

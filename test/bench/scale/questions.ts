@@ -1,6 +1,6 @@
 /** Every kind of question that the routes offer, with the subjects of one graph put in. */
 import type { Subject } from '../../../graph/answers/study.ts';
-import { ask } from '../../../graph/engine/ask.ts';
+import { ask } from '../../../graph/catalog/ask.ts';
 import type { Engine } from '../../../graph/engine/engine.ts';
 
 /** What is asked about: papers most cited first, then others; topics as a reader types them. */

@@ -1,14 +1,14 @@
 /** From a question, in words or typed, to its answer: what the command line, the page and HTTP send back alike. */
 import type { Paper } from '../answers/paper.ts';
 import type { Question, QuestionOf } from '../answers/question.ts';
+import type { Engine } from '../engine/engine.ts';
+import { fetchAdvice, topicAskedFor } from '../engine/missing-topic.ts';
+import { searchHits } from '../engine/search-hits.ts';
 import { StemmaError } from '../model/errors.ts';
 import { describePaper } from '../model/paper-label.ts';
 import type { ReadOptions } from '../questions/read-question.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { type Answers, answerQuestion } from './answer-question.ts';
-import type { Engine } from './engine.ts';
-import { fetchAdvice, topicAskedFor } from './missing-topic.ts';
-import { searchHits } from './search-hits.ts';
 
 /** A question, and what it is in words. */
 export interface SaidQuestion {

@@ -1,0 +1,138 @@
+/** Answers a typed question with the catalog's handler, and narrows the answer where the handler cannot. */
+import type { Paper, PaperDetails } from '../answers/paper.ts';
+import type { Question, QuestionOf } from '../answers/question.ts';
+import type { Engine, Opened } from '../engine/engine.ts';
+import { AuthorNames } from '../engine/names/author-names.ts';
+import { toPaper } from '../engine/papers/to-paper.ts';
+import type { Page } from '../store/graph-store.ts';
+import { type QuestionDefinition, questionContext } from './definition.ts';
+import { whenAbsent } from './from-text.ts';
+import { type QuestionAnswers, type QuestionName, questions } from './questions.ts';
+
+/** Kinds that were released under another name than their question in the catalog. `paper` has none. */
+const aliases = { descendants: 'lineage', ancestors: 'lineage', subjects: 'topics' } as const;
+
+type Kind = Exclude<Question['ask'], 'paper'>;
+type NameOf<A extends Kind> = A extends keyof typeof aliases ? (typeof aliases)[A] : A;
+
+/** The answer to each kind of question. */
+export type Answers = { [A in Question['ask']]: A extends Kind ? QuestionAnswers[NameOf<A>] : PapersAnswer };
+export type Answer = Answers[Question['ask']];
+type PapersAnswer = PaperDetails | Opened<Page<Paper>> | QuestionAnswers['systems'];
+
+export function definitionOf(kind: Kind): QuestionDefinition {
+  const name: QuestionName = kind in aliases ? aliases[kind as keyof typeof aliases] : (kind as Kind & QuestionName);
+  return questions[name];
+}
+
+type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'by' | 'list' | 'limit'>;
+
+/** Papers shown of a topic or an author, and of a narrowed answer, unless the question says how many. */
+const usualPapers = 50;
+/** What is asked for when the answer is narrowed afterwards. */
+const beforeNarrowing = { limit: 200 };
+
+/** @param handle runs the catalog's handler on the question's fields, with some of them changed */
+type Adapter<A extends Question['ask']> = (
+  question: QuestionOf<A>,
+  handle: (changed?: object) => Promise<Answers[A]>,
+  engine: Engine,
+  signal: AbortSignal | undefined,
+) => Promise<Answers[A]>;
+
+const lineage = async <T>(
+  question: QuestionOf<'descendants' | 'ancestors'>,
+  handle: (changed: object) => Promise<T>,
+  engine: Engine,
+) => handle({ direction: question.ask, ...(await onlyPapers(engine, question)) });
+
+/** Only for kinds whose fields differ from the parameters in the catalog. */
+const adapters: { readonly [A in Question['ask']]?: Adapter<A> } = {
+  descendants: lineage,
+  ancestors: lineage,
+  'most-cited': async (question, handle, engine) => handle(await onlyPapers(engine, question)),
+  path: ({ of, and }, handle) => handle({ from: of, to: and }),
+  prerequisites: async (question, handle, engine) => {
+    const keep = await narrowedBy(engine, question);
+    if (keep === null) return handle();
+    const answer = await handle(beforeNarrowing);
+    return { ...answer, prerequisites: narrowed(answer.prerequisites, keep, question.limit) };
+  },
+  similar: async (question, handle, engine) => {
+    const keep = await narrowedBy(engine, question);
+    if (keep === null) return handle();
+    const answer = await handle(beforeNarrowing);
+    return { ...answer, papers: narrowed(answer.papers, keep, question.limit) };
+  },
+  systems: async (question, handle, engine) => {
+    const keep = (await narrowedBy(engine, question)) ?? (() => true);
+    const { items, ...rest } = await handle();
+    return {
+      ...rest,
+      items: items.filter(({ paper, year }) => keep({ id: paper ?? '', year })).slice(0, question.limit),
+    };
+  },
+  authors: async ({ of, ...more }, handle, engine) => {
+    const keep = await narrowedBy(engine, more);
+    if (keep === null) return handle();
+    const papers = (await engine.storedPapers(of.papers)).filter(keep).map(({ id }) => id);
+    if (papers.length === 0) return { of, items: [], completeness: { papersWithReferences: 0, papers: 0 } };
+    // A section is its papers; those of a topic would follow from its name again.
+    return { ...(await handle({ of: { ...of, kind: 'section', papers } })), of };
+  },
+  paper: async ({ of, ...more }, _, engine, signal) => {
+    if (of.system !== undefined) return engine.systems(of, signal);
+    if (of.papers.length === 1 && of.kind !== 'author') return engine.paper(of.papers[0]!);
+    const keep = (await narrowedBy(engine, more)) ?? (() => true);
+    const papers = (await engine.storedPapers(of.papers)).filter(keep).slice(0, more.limit ?? usualPapers);
+    return engine.withOpening({ items: papers.map((paper) => toPaper(paper, paper.counts)), next: null }, [of]);
+  },
+};
+
+/** @throws StemmaError `not-found` for an id that the graph does not know */
+export function answerQuestion<A extends Question['ask']>(
+  engine: Engine,
+  question: QuestionOf<A>,
+  signal?: AbortSignal,
+): Promise<Answers[A]> {
+  const handle = (changed = {}) => {
+    const definition = definitionOf(question.ask as Kind);
+    const given: Readonly<Record<string, unknown>> = question;
+    const fields = Object.entries(definition.parameters).map(([name, field]) => [
+      name,
+      given[name] ?? whenAbsent(field)?.value,
+    ]);
+    const input = { ...Object.fromEntries(fields.filter(([, value]) => value !== undefined)), ...changed };
+    return definition.handle(input, questionContext(engine, signal)) as Promise<Answers[A]>;
+  };
+  const adapter: Adapter<A> | undefined = adapters[question.ask as A];
+  return adapter?.(question, handle, engine, signal) ?? handle();
+}
+
+type Keep = (paper: Pick<Paper, 'id' | 'year'>) => boolean;
+
+/** null: the question narrows nothing but the number of papers. */
+async function narrowedBy(engine: Engine, question: Narrowed): Promise<Keep | null> {
+  const { from, to } = question;
+  const { only } = await onlyPapers(engine, question);
+  if (from === undefined && to === undefined && only === undefined) return null;
+  const ids = only && new Set(only);
+  return ({ id, year }) =>
+    (from === undefined || (year !== null && year >= from)) &&
+    (to === undefined || (year !== null && year <= to)) &&
+    (ids === undefined || ids.has(id));
+}
+
+/** Papers by an author, of a reading list, or both. */
+async function onlyPapers(engine: Engine, { by, list }: Narrowed): Promise<{ only?: readonly string[] }> {
+  const authors = by === undefined ? [] : await new AuthorNames(engine.store).called(by);
+  const written = authors.slice(0, 1).flatMap(({ papers }) => papers.map(({ id }) => id));
+  if (list === undefined) return by === undefined ? {} : { only: written };
+  const listed = (await engine.list(list)).items.flatMap(({ paper, papers = [] }) => [paper, ...papers]);
+  const ids = new Set(listed.flatMap((paper) => (paper === undefined ? [] : [paper.id])));
+  return { only: by === undefined ? [...ids] : written.filter((id) => ids.has(id)) };
+}
+
+function narrowed<T extends { readonly paper: Paper }>(items: readonly T[], keep: Keep, limit = usualPapers): T[] {
+  return items.filter(({ paper }) => keep(paper)).slice(0, limit);
+}
