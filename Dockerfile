@@ -1,12 +1,12 @@
 # Stemma in a container. `docker compose up` builds it and starts it beside Neo4j; alone it keeps its graph in a file:
 #   docker build -t stemma . && docker run -p 127.0.0.1:4747:4747 -e STEMMA_BEHIND_LOOPBACK=1 -v stemma:/var/lib/stemma stemma
 
-FROM node:22.21.1-bookworm-slim AS build
+FROM node:24.24.0-bookworm-slim AS build
 WORKDIR /app
 COPY . .
 RUN npm ci && npm run build && npm prune --omit=dev --ignore-scripts
 
-FROM node:22.21.1-bookworm-slim
+FROM node:24.24.0-bookworm-slim
 ENV NODE_ENV=production \
     STEMMA_HOME=/var/lib/stemma \
     STEMMA_HOST=0.0.0.0 \

@@ -1,7 +1,7 @@
 # Stemma with its graph in Neo4j. Both listen on this machine only.
+# Before the first start, set STEMMA_NEO4J_PASSWORD in .env, as docs/neo4j.md shows.
 #
-#   echo "STEMMA_NEO4J_PASSWORD=$(openssl rand -hex 16)" >> .env      once, before the first start
-#   docker compose up --build                                         then http://127.0.0.1:4747
+#   docker compose up --build      then http://127.0.0.1:4747
 #   docker compose exec -T stemma node dist/cli/main.js ingest - < my-list.md
 #
 # Neo4j Browser: http://127.0.0.1:7474, user neo4j. What is in the graph: graph/README.md

@@ -70,7 +70,7 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     const [first] = open.sources.flatMap((source) => source.problems?.() ?? []);
     if (first?.detail.includes('the proxy') === true) lines.push(`  ${first.detail}`);
   }
-  if (parts.notAsked > 0) lines.push(`Offline: ${count(parts.notAsked, 'question')} not sent to any source.`);
+  if (parts.notAsked > 0) lines.push(`Offline: ${count(parts.notAsked, 'request')} not sent to any source.`);
   for (const source of new Set(parts.missing.map((problem) => problem.source))) {
     const problems = parts.missing.filter((problem) => problem.source === source);
     const subjects = problems.reduce((sum, problem) => sum + problem.subjects.length, 0);

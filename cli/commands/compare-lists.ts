@@ -1,10 +1,12 @@
 /** `stemma lists compare`: two reading lists beside each other; a file need not be in the library. */
+
 import { access } from 'node:fs/promises';
 import { configure, libraryIfThere } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { type ComparedLists, describePaper, type Engine, type GivenList, type Paper } from '../../graph/index.ts';
 import { type FoundPaper, openLocalFile, readListFile, resolveLines, withPdfsRead } from '../../ingest/index.ts';
 import { type AskingOptions, printAnswer } from '../run/asking.ts';
+import { counted } from '../text/report.ts';
 
 const mostShown = 30;
 
@@ -62,7 +64,7 @@ export function comparedInWords(answer: ComparedLists): string {
       : ['', `${title} (${total}):`, ...lines.slice(0, mostShown).map((line) => `  ${line}`), ...more];
   };
   return [
-    `${first.title}: ${first.papers} papers. ${second.title}: ${second.papers} papers. Both name ${shared.length}.`,
+    `${first.title}: ${counted(first.papers, 'paper')}. ${second.title}: ${counted(second.papers, 'paper')}. Both name ${shared.length}.`,
     ...open,
     ...part('Both name', shared.map(describePaper), shared.length),
     ...part(`Only ${first.title} names`, onlyFirst.map(describePaper), onlyFirst.length),

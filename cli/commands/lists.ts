@@ -3,6 +3,7 @@
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type ListSummary, StemmaError, summarizeList } from '../../graph/index.ts';
+import { foundInWords } from '../../graph/model/reading-list.ts';
 import { followIfThere, ingest, type Library, prune, type Stores } from '../../ingest/index.ts';
 import { counted } from '../text/report.ts';
 
@@ -23,8 +24,8 @@ export async function listsCommand(options: ListsCommandOptions): Promise<void> 
   });
 }
 
-function describeList({ id, title, origin, matched, scholarly, entries }: ListSummary & { origin: string }): string {
-  return `${id}\n  ${title}: ${matched} of ${scholarly} papers and books found, ${counted(entries, 'entry', 'entries')}\n  ${origin}\n`;
+function describeList({ id, title, origin, entries, ...list }: ListSummary & { origin: string }): string {
+  return `${id}\n  ${title}: ${foundInWords(list)}, ${counted(entries, 'entry', 'entries')}\n  ${origin}\n`;
 }
 
 /** Changes the title and keeps the id, so that links and decisions still lead to the list. */

@@ -72,5 +72,5 @@ function describeLine({ line, text, status, confidence, paper, foundIn, evidence
 function summary(lines: readonly ResolvedLine[]): string {
   const count = (status: ResolvedLine['status']) => lines.filter((line) => line.status === status).length;
   const open = [`${count('ambiguous')} ambiguous`, `${count('unresolved')} unresolved`].join(', ');
-  return `${count('matched')} of ${lines.length} lines found; ${open}.`;
+  return `${count('matched')} of ${lines.length} ${lines.length === 1 ? 'line' : 'lines'} found; ${open}.`;
 }

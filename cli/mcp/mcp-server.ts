@@ -145,7 +145,7 @@ function addExport(server: McpServer, engine: Engine): void {
     inputSchema: z
       .strictObject({
         papers: z.array(z.string().max(500)).min(1).max(500).optional().describe('Names, titles or identifiers'),
-        question: z.string().max(1000).optional().describe('In words: the papers of its answer'),
+        question: z.string().max(2000).optional().describe('In words: the papers of its answer'),
         list: z.string().max(500).optional().describe('The id of a reading list'),
         format: z.enum(exportFormats).default('bibtex'),
       })

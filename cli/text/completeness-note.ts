@@ -25,7 +25,7 @@ function referencesNote(answer: object): string | null {
   if (!('completeness' in answer)) return null;
   const { papersWithReferences, papers } = answer.completeness as Completeness;
   if (papersWithReferences >= papers) return null;
-  return `References are known of ${papersWithReferences} of ${papers} papers here, so there may be more.`;
+  return `References are known of ${papersWithReferences} of ${papers} ${papers === 1 ? 'paper' : 'papers'} here, so there may be more.`;
 }
 
 export function largeTopicNote({ text, papers, total }: Subject): string | null {

@@ -1,5 +1,7 @@
 /** A plan of requests as text for a person. */
+
 import { type Budgets, type OnlinePlan, type PlannedStage, registrations } from '../../ingest/index.ts';
+import { counted } from './report.ts';
 
 const stages: Readonly<Record<PlannedStage['stage'], string>> = {
   'look-up': 'Looking up identifiers',
@@ -9,7 +11,7 @@ const stages: Readonly<Record<PlannedStage['stage'], string>> = {
 };
 
 export function describePlan(plan: OnlinePlan, budgets: Budgets, now: number): string {
-  const lines = [`${plan.papers.toLocaleString('en')} papers to look up.`];
+  const lines = [`${counted(plan.papers, 'paper')} to look up.`];
   for (const { stage, isCounted, requests } of plan.stages) {
     lines.push(`${stages[stage]}${isCounted ? '' : ' (estimated: it depends on the answers)'}`);
     if (requests.length === 0) lines.push('  nothing');

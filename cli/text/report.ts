@@ -3,6 +3,7 @@
 import { printable } from '../../app/printable.ts';
 import { someOf } from '../../graph/export/bibtex-report.ts';
 import { shorten } from '../../graph/index.ts';
+import { foundInWords } from '../../graph/model/reading-list.ts';
 import { quoted } from '../../graph/model/topic.ts';
 import type { IngestReport } from '../../ingest/index.ts';
 import { describePdfs } from './pdf-text.ts';
@@ -68,7 +69,7 @@ function describeLeft({ references, citations }: IngestReport['left']): string[]
 
 function describeList(list: IngestReport['lists'][number]): string[] {
   const { needsYou } = list;
-  const found = `${list.title}: ${list.matched} of ${list.scholarly} papers and books found`;
+  const found = `${list.title}: ${foundInWords(list)}`;
   const others =
     list.notAPaper === 0
       ? ''

@@ -19,6 +19,9 @@ export const compareDefaults = { limit: 6 } as const;
 export const clustersDefaults = { resolution: 1, seed: 1, runs: 3, smallest: 5, stubs: false } as const;
 export const mainPathDefaults = { ids: [], stubs: false, weights: 'spc', routes: 10 } as const;
 
+/** Longer texts are refused; each word costs some look-ups. */
+export const maxRequestWords = 200;
+
 /** Steps, papers of one answer, ids of one question, papers of one page. */
 export const bounds = { depth: 1000, limit: 5000, ids: 5000, page: 1000 } as const;
 

@@ -1,6 +1,6 @@
 /** The parameters that several questions share. Each has one range, wherever it is asked. */
 import { z } from 'zod';
-import { bounds } from './bounds.ts';
+import { bounds, maxRequestWords } from './bounds.ts';
 
 export function wholeNumber(min: number, max: number): z.ZodInt {
   return z
@@ -18,7 +18,7 @@ export const questionText = z
   .string()
   .trim()
   .min(1)
-  .max(1000)
+  .max(2000, `may have at most ${maxRequestWords} words and 2,000 characters`)
   .describe('A question in plain English, such as "what builds on Paxos since 2010"');
 export const steps = wholeNumber(1, bounds.depth);
 export const paperLimit = wholeNumber(1, bounds.limit);

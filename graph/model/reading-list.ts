@@ -141,3 +141,8 @@ export function summarizeList(
     notAPaper,
   };
 }
+
+/** "26 of 41 papers and books found". */
+export function foundInWords({ matched, scholarly }: Pick<ListSummary, 'matched' | 'scholarly'>): string {
+  return `${matched} of ${scholarly} ${scholarly === 1 ? 'paper or book' : 'papers and books'} found`;
+}

@@ -3,13 +3,14 @@
  * means something. A longer text goes to the reader of requests, whose guesses are run only if they use every
  * content word.
  */
+import { maxRequestWords } from '../answers/bounds.ts';
 import type { Question } from '../answers/question.ts';
 import { fold } from '../model/folding.ts';
 import { GrammarReader } from './grammar-reader.ts';
 import type { Meaning, Names } from './names.ts';
 import { nearestQuestions, type Refusal, unknownName, wordsToSearch } from './nearest-questions.ts';
 import type { ReadOptions } from './read-question.ts';
-import { isLongRequest, maxRequestWords, readRequest } from './request/read-request.ts';
+import { isLongRequest, readRequest } from './request/read-request.ts';
 import { firstHolding, questionsOf, type Weighed } from './resolve-reading.ts';
 import { wordsOf } from './sentence.ts';
 
@@ -30,6 +31,11 @@ const mostChoices = 6;
 const nearlyAsLikely = 1;
 
 export async function understand(text: string, names: Names, options: ReadOptions): Promise<Understanding> {
+  const { length } = wordsOf(text);
+  if (length > maxRequestWords) {
+    const why = `A request may have at most ${maxRequestWords} words; this one has ${length}.`;
+    return { is: 'not-understood', why, nearest: [{ ask: 'subjects' }], search: '' };
+  }
   const grammar = new GrammarReader(text, names, options);
   // A title may look like a question. "Paxos vs Raft" is the name of a paper too, and the comparison is meant.
   const titles = (await grammar.exactly(text.trim())).map(aboutIt);
@@ -43,7 +49,7 @@ export async function understand(text: string, names: Names, options: ReadOption
   if (exact !== null) return chosen(exact.questions);
   // The first words of a title are no question, though "and" or "to" joins two names in them.
   const isStart = ({ subject }: Meaning) => subject.kind === 'paper' && fold(subject.text).startsWith(`${fold(text)} `);
-  const begun = wordsOf(text).length > 3 ? (await grammar.thorough(text.trim())).filter(isStart) : [];
+  const begun = length > 3 ? (await grammar.thorough(text.trim())).filter(isStart) : [];
   if (begun.length > 0) return chosen(begun.map(aboutIt));
   const request = isLongRequest(text) ? await asRequest(text, grammar) : null;
   if (request !== null && request.is !== 'not-understood') return request;
@@ -58,10 +64,6 @@ function aboutIt({ subject, weight }: Meaning): Weighed {
 
 /** Null if the text asks for nothing that Stemma answers. */
 async function asRequest(text: string, grammar: GrammarReader): Promise<Understanding | null> {
-  if (wordsOf(text).length > maxRequestWords) {
-    const why = `A request may have ${maxRequestWords} words.`;
-    return { is: 'not-understood', why, nearest: [{ ask: 'subjects' }], search: '' };
-  }
   const parts = await readRequest(text, grammar);
   const meant: (readonly Weighed[])[] = [];
   for (const part of parts)

@@ -1,6 +1,6 @@
 /** The parameters of routes that are no question of the catalog. DOIs contain commas, so several ids are `?id=a&id=b`. */
 import { z } from 'zod';
-import { paperId, paperIds, paperLimit, wholeNumber } from '../../graph/answers/parameters.ts';
+import { paperId, paperIds, paperLimit, questionText, wholeNumber } from '../../graph/answers/parameters.ts';
 import { exportFormats } from '../../graph/export/export-formats.ts';
 import { bounds, fieldDefaults } from '../../graph/index.ts';
 
@@ -48,7 +48,7 @@ const paperNames = 'A short name, a title, or an identifier in any usual spellin
 export const exportQuery = z
   .strictObject({
     id: paperIds.default([]).describe(`${paperNames}; repeat it for several`),
-    ask: z.string().max(1000).trim().min(1).optional().describe('A question in words: the papers of its answer'),
+    ask: questionText.optional().describe('A question in words: the papers of its answer'),
     list: z.string().min(1).max(500).optional().describe('The id of a reading list'),
     format,
   })

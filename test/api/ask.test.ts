@@ -165,3 +165,10 @@ describe('POST /api/ask', () => {
     }
   });
 });
+
+it.each([201, 400])('names the limit when it refuses a request of %i words', async (words) => {
+  const { body } = await request((await testServer()).app)
+    .get('/api/ask')
+    .query({ q: 'papers '.repeat(words) });
+  expect(body.detail).toContain('at most 200 words');
+});

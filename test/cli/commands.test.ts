@@ -55,7 +55,7 @@ describe('stemma', () => {
     );
     const told = [await runCli(['ingest', 'list.md'], { home }), await runCli(['lists'], { home })];
     for (const { stdout, stderr } of told) {
-      expect(stdout).toContain('Red\ufffd[31m: 0 of 1 papers');
+      expect(stdout).toContain('Red\ufffd[31m: 0 of 1 paper or book');
       expect(`${stdout}${stderr}`).not.toMatch(/(?!\n)\p{Cc}/u);
     }
   });

@@ -12,8 +12,6 @@ import { intentModel, type Scored } from './intent.ts';
 import { type Mention, mentionsIn } from './mentions.ts';
 import { type Part, partOf, type ScoredClause, sure } from './read-clause.ts';
 
-/** Longer texts are refused; each word costs some look-ups. */
-export const maxRequestWords = 200;
 /** A shorter single clause is the grammar's, which knows every word of it. */
 const minWords = 13;
 const beyondDoubt = 0.97;

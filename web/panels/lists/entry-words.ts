@@ -1,4 +1,5 @@
 /** What became of the lines of a reading list, in words, and which of them a reader wants to see. Pure. */
+import { foundInWords } from '../../../graph/model/reading-list.ts';
 import type { Entry, ListSummary, ListWithEntries } from '../../api/client.ts';
 import { sectionName } from '../../state/belonging.ts';
 
@@ -52,7 +53,7 @@ export function papersOf({ paper, papers }: Pick<Entry, 'paper' | 'papers'>) {
 
 /** "26 of 41 papers and books found, 15 to review; 44 other entries kept". */
 export function listSummaryLine(list: Omit<ListSummary, 'id' | 'title' | 'url'>): string {
-  const found = `${list.matched} of ${list.scholarly} papers and books found`;
+  const found = foundInWords(list);
   const open = list.ambiguous + list.unresolved;
   const need = open === 0 ? '' : `, ${open} to review`;
   const others = list.notAPaper === 1 ? 'entry' : 'entries';

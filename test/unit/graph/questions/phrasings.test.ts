@@ -68,7 +68,9 @@ describe.each(['phrasings.txt', 'unseen-phrasings.txt', 'requests.txt'])('%s', (
 });
 
 it('names the limit of a request that is too long', async () => {
-  expect(await understand('What should I read? '.repeat(51))).toMatchObject({ why: 'A request may have 200 words.' });
+  expect(await understand('What should I read? '.repeat(51))).toMatchObject({
+    why: 'A request may have at most 200 words; this one has 204.',
+  });
 });
 
 const refused = ['phrasings.txt', 'unseen-phrasings.txt'].flatMap(rowsOf).filter(([, wanted]) => wanted === 'none');
