@@ -9,7 +9,7 @@ const slow = [
   'test/unit/borders.test.ts',
   'test/unit/graph/export/{other-tools,whole-*}.test.ts',
   'test/unit/ingest/read/{hostile,real-*}.test.ts',
-  'test/unit/ingest/pipeline/topic.test.ts',
+  'test/unit/ingest/pipeline/{topic,interrupted}.test.ts',
   'test/unit/ingest/pipeline/online/{faults,trouble,plain-titles}.test.ts',
 ];
 

@@ -38,9 +38,15 @@ function plainLines(): ProgressView {
     else if (event.type === 'stage' && event.done === event.total && !finished.has(event.stage)) {
       finished.add(event.stage);
       process.stderr.write(`${labels[event.stage]}: done\n`);
-    }
+    } else if (event.type === 'stage' && event.stage === 'merge' && event.done > 0 && event.done < event.total)
+      process.stderr.write(`${labels.merge}:${countOf(event)}${paceOf(event)}\n`);
   };
   return { onEvent, stop: () => {} };
+}
+
+/** " 500 of 2,500", while a large merge is under way. */
+function countOf({ stage, done, total }: Extract<IngestEvent, { type: 'stage' }>): string {
+  return stage === 'merge' && total > 1 ? ` ${done.toLocaleString('en')} of ${total.toLocaleString('en')}` : '';
 }
 
 /** "  12/s, 1 min 5 s left"; nothing while it is not known or no longer matters. */
@@ -72,7 +78,7 @@ async function bars(): Promise<ProgressView> {
     const bar = shown.get(event.stage) ?? view.create(total, 0, { label: labels[event.stage].padEnd(20), pace: '' });
     shown.set(event.stage, bar);
     bar.setTotal(total);
-    bar.update(event.done, { pace: paceOf(event) });
+    bar.update(event.done, { pace: countOf(event) + paceOf(event) });
     // Merging blocks the thread: what was reached is drawn before it starts.
     view.update();
   };

@@ -20,6 +20,14 @@ export interface ListContents {
   readonly entries: readonly ListLine[];
 }
 
+/** A line that means something else now. Its text, links and place are as they were. */
+export interface ChangedLine {
+  readonly list: string;
+  /** From 0. */
+  readonly position: number;
+  readonly line: ListLine;
+}
+
 /** How far a graph has followed a library. */
 export interface GraphOrigin {
   /** The library's own id. */
@@ -58,6 +66,8 @@ export interface GraphChanges {
   readonly citations?: readonly Citation[];
   /** A list is replaced whole. Entries may name papers that do not exist. */
   readonly lists?: readonly ListContents[];
+  /** Each replaces the line at its position; unknown lists and positions are passed over. */
+  readonly lines?: readonly ChangedLine[];
   /** All systems: they replace those that were there. They may name papers that do not exist. */
   readonly systems?: readonly System[];
   /** Kept as it is; a change of the origin alone is no change of the graph. */

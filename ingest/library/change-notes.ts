@@ -7,6 +7,8 @@ export interface Changes {
   readonly moves: readonly { readonly from: string; readonly to: string }[];
   readonly papers: readonly string[];
   readonly lists: readonly string[];
+  /** Single lines that mean something else now, in lists that are otherwise as they were. */
+  readonly lines: readonly { readonly list: string; readonly position: number }[];
 }
 
 export class ChangeNotes {
@@ -16,8 +18,8 @@ export class ChangeNotes {
     this.#connection = connection;
   }
 
-  note({ moves = [], papers = [], lists = [] }: Partial<Changes>): void {
-    if (moves.length + papers.length + lists.length === 0) return;
+  note({ moves = [], papers = [], lists = [], lines = [] }: Partial<Changes>): void {
+    if (moves.length + papers.length + lists.length + lines.length === 0) return;
     this.#connection.run('UPDATE library_state SET change = change + 1');
     const { change } = this.state();
     for (const { from, to } of moves) {
@@ -32,6 +34,12 @@ export class ChangeNotes {
         JSON.stringify(ids),
       ]);
     }
+    // Earlier schema steps note papers before this table is there.
+    if (lines.length === 0) return;
+    this.#connection.run(
+      "INSERT OR REPLACE INTO changed_lines SELECT value ->> 'list', value ->> 'position', ? FROM json_each(?)",
+      [change, JSON.stringify(lines)],
+    );
   }
 
   /** The library's id, and the number of its last change. */
@@ -52,16 +60,21 @@ export class ChangeNotes {
       'SELECT former, now FROM moved_papers WHERE change > ? ORDER BY n',
       [change],
     );
+    const lines = this.#connection.all<[string, number]>(
+      'SELECT list, position FROM changed_lines WHERE change > ? ORDER BY list, position',
+      [change],
+    );
     return {
       moves: moves.map(([from, to]) => ({ from, to })),
       papers: ids('changed_papers'),
       lists: ids('changed_lists'),
+      lines: lines.map(([list, position]) => ({ list, position })),
     };
   }
 
   /** The graph has everything up to this change. */
   forget(change: number): void {
-    for (const table of ['changed_papers', 'changed_lists', 'moved_papers'])
+    for (const table of ['changed_papers', 'changed_lists', 'changed_lines', 'moved_papers'])
       this.#connection.run(`DELETE FROM ${table} WHERE change <= ?`, [change]);
     this.#connection.run('UPDATE library_state SET forgotten = max(forgotten, ?)', [change]);
   }

@@ -131,6 +131,26 @@ INSERT INTO stale_forms (form) SELECT f.n FROM forms AS f CROSS JOIN works AS w 
   ORDER BY f.component;
 `;
 
+/**
+ * Lines can be looked up and replaced one by one. `item`: what the reader made of the line, null until the list is read again;
+ * a release that changes its shape sets it to null. `prints`: the line prints a reference of its list.
+ */
+const singleLines = `
+ALTER TABLE list_lines RENAME TO old_list_lines;
+CREATE TABLE list_lines (list TEXT NOT NULL, position INTEGER NOT NULL, key TEXT, prints INTEGER NOT NULL DEFAULT 0,
+  body TEXT NOT NULL, told TEXT NOT NULL, item TEXT, PRIMARY KEY (list, position));
+INSERT INTO list_lines (list, position, key, body, told)
+  SELECT list, position, iif(json_valid(body), body ->> 'key', NULL), body, told FROM old_list_lines;
+DROP TABLE old_list_lines;
+CREATE INDEX list_lines_by_key ON list_lines (list, key);
+CREATE INDEX list_lines_printing ON list_lines (list, position) WHERE prints;
+CREATE INDEX line_papers_by_line ON line_papers (list, position);
+DROP INDEX line_keys_by_list;
+CREATE INDEX line_keys_by_line ON line_keys (list, position);
+CREATE TABLE changed_lines (list TEXT NOT NULL, position INTEGER NOT NULL, change INTEGER NOT NULL,
+  PRIMARY KEY (list, position)) WITHOUT ROWID;
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -146,6 +166,7 @@ export const libraryPart: SchemaPart = {
     indexFormsAgain,
     staleForms,
     noteCitedWorks,
+    singleLines,
   ],
 };
 

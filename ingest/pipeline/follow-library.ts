@@ -9,9 +9,9 @@ import type { Additions, GraphChanges, GraphStore } from '../../graph/store/grap
 import type { Changes } from '../library/change-notes.ts';
 import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
-import type { OnIngestEvent } from '../progress.ts';
+import { type OnIngestEvent, stageProgress } from '../progress.ts';
 import { inParts } from './in-parts.ts';
-import { listContents } from './list-contents.ts';
+import { changedLines, listContents } from './list-contents.ts';
 import { mergeStale } from './merge-stale.ts';
 
 /** Papers in one transaction of the graph. */
@@ -46,7 +46,7 @@ export async function followIfThere(
   onEvent: OnIngestEvent = () => {},
   patience?: number,
 ): Promise<Followed> {
-  await mergeStale(library, patience);
+  await mergeStale(library, stageProgress('merge', onEvent), patience);
   try {
     const onProgress = (done: number, total: number) => onEvent({ type: 'stage', stage: 'store', done, total });
     const follow = () => followLibrary(library, graph, onProgress);
@@ -106,14 +106,16 @@ class Following {
     this.#onProgress = onProgress;
   }
 
-  async follow({ moves, papers, lists }: Changes): Promise<void> {
+  async follow(changes: Changes): Promise<void> {
+    const { moves, papers, lists } = changes;
+    const lines = changedLines(this.#library, changes);
     const known = lists.flatMap((id) => listContents(this.#library, id) ?? []);
-    const rest = { lists: known, removeLists: lists.filter((id) => !known.some(({ list }) => list.id === id)) };
+    const rest = { lines, lists: known, removeLists: lists.filter((id) => !known.some(({ list }) => list.id === id)) };
     if (papers.length > batchSize) {
       await this.#apply({ moves });
       await this.#write(() => papers, papers.length);
       await this.#apply(rest);
-    } else if (moves.length + papers.length + lists.length > 0) {
+    } else if (moves.length + papers.length + lists.length + lines.length > 0) {
       // All at once, so that nobody sees a part of it.
       const { gone, ...followed } = this.#library.papers.followed(papers);
       await this.#apply({
@@ -131,7 +133,9 @@ class Following {
     if (additions) return this.#rewrite(additions);
     await this.#graph.apply({ clear: true });
     await this.#write(() => this.#library.papers.allIds(), this.#library.papers.count());
-    await this.#apply({ lists: this.#library.lists.all().flatMap(({ id }) => listContents(this.#library, id) ?? []) });
+    await this.#apply({
+      lists: this.#library.lists.heads().flatMap(({ id }) => listContents(this.#library, id) ?? []),
+    });
   }
 
   /** Fills the graph without clearing it, which is slower: the library could not restore what users added. */
@@ -143,8 +147,8 @@ class Following {
       [...this.#library.papers.find(part)].flatMap(([from, { id }]) => (from === id ? [] : { from, to: id })),
     );
     for (const id of this.#library.papers.allIds()) papers.add(id);
-    const lists = [...(await this.#graph.lists()), ...this.#library.lists.all()].map(({ id }) => id);
-    await this.follow({ moves, papers: [...papers], lists: [...new Set(lists)] });
+    const lists = [...(await this.#graph.lists()), ...this.#library.lists.heads()].map(({ id }) => id);
+    await this.follow({ moves, papers: [...papers], lists: [...new Set(lists)], lines: [] });
   }
 
   /** Papers first, so that citations find both ends. @param ids those that are no paper's any more go */

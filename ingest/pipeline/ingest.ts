@@ -3,8 +3,6 @@
  * results is a pure function of the lists, records and reference strings that were ever given.
  */
 import { StemmaError } from '../../graph/model/errors.ts';
-import type { ListSummary, ReadingList, StoredEntry } from '../../graph/model/reading-list.ts';
-import { summarizeList } from '../../graph/model/reading-list.ts';
 import type { Evidence } from '../evidence.ts';
 import { checkDecided } from '../library/decisions/decisions-check.ts';
 import type { ChangedKey } from '../library/identity/key-rows.ts';
@@ -12,8 +10,8 @@ import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
 import { type OnIngestEvent, stageProgress } from '../progress.ts';
 import type { BibliographySource } from '../sources/bibliography/bibliography-source.ts';
-import { otherPaperWarnings } from './check/other-paper.ts';
 import { type Followed, followIfThere } from './follow-library.ts';
+import { formerItemsOf, keptLists, type ListReport, listReport } from './given-lists.ts';
 import { tellLines } from './line-events.ts';
 import {
   type DecidedLists,
@@ -33,12 +31,12 @@ import { joinStored } from './online/join-stored.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
 import { Stages } from './online/stages.ts';
 import { type FetchedPdfs, fetchPdfs, type PdfFetching } from './pdfs/fetch-pdfs.ts';
-import { atNewOrigins, withFormerPdfs } from './pdfs/former-pdfs.ts';
+import { withFormerPdfs } from './pdfs/former-pdfs.ts';
 import { withAllPdfsRead } from './pdfs/list-pdfs.ts';
 import { evidenceOfPdfs } from './pdfs/pdf-evidence.ts';
 import { countOffered, wantedByList } from './pdfs/wanted-pdfs.ts';
 import { fetchTopics, type GivenTopic, noteTopics, reportOfTopic, type TopicReport } from './topic/given-topics.ts';
-import { updateLibrary } from './update-library.ts';
+import { type LibraryUpdated, updateLibrary } from './update-library.ts';
 
 export interface IngestRequest extends LookUpRequest, DecidedLists {
   /** Imported whole, whether a list names their papers or not. */
@@ -56,10 +54,7 @@ export interface IngestRequest extends LookUpRequest, DecidedLists {
 }
 
 export interface IngestReport extends Followed {
-  readonly lists: readonly (ListSummary & {
-    readonly needsYou: readonly StoredEntry[];
-    readonly warnings: readonly string[];
-  })[];
+  readonly lists: readonly ListReport[];
   /** Present when topics were fetched. */
   readonly topics?: readonly TopicReport[];
   /** Present when citation keys were replaced: by the user's own, or because two papers became one. */
@@ -177,8 +172,8 @@ async function followPdfLinks(
 ): Promise<Partial<IngestReport>> {
   const { library } = stores;
   // Another writer may have taken a list's id before it was stored.
-  const stored = new Map(library.lists.all().map((list) => [list.origin, list]));
-  const lists = given.map((read) => ({ ...read, list: stored.get(read.list.origin) ?? read.list }));
+  const stored = new Map(library.lists.heads().map((list) => [list.origin, list]));
+  const lists = given.map((read) => ({ ...read, list: { ...read.list, ...stored.get(read.list.origin) } }));
   if (request.fetchPdfs === undefined) {
     const own = request.collections.length === 0 ? lists : [];
     const pdfsOffered = own.reduce((sum, { list }) => sum + countOffered(library, list), 0);
@@ -190,14 +185,6 @@ async function followPdfLinks(
   return { ...(await storeFound(stores, request, { ...evidence, online }, options)), fetchedPdfs };
 }
 
-/** The items that a list which grows line by line had before, unless they are given again. */
-function formerItemsOf({ list, items }: ReadList, inputs: IngestRequest['lists']): ReadList['items'] {
-  const added = inputs.find(({ origin, adds }) => adds === true && origin === list.origin);
-  if (added === undefined) return [];
-  const [given, lines] = [new Set(added.text.split('\n')), list.text.split('\n')];
-  return items.filter(({ line }) => !given.has(lines[line - 1]!));
-}
-
 /** Merges what was found in one transaction, and lets the graph follow. */
 export async function storeFound(
   stores: Stores,
@@ -205,8 +192,16 @@ export async function storeFound(
   found: Found,
   options: IngestOptions,
 ): Promise<IngestReport> {
-  const read = await stores.library.transaction((current) => mergeFound(current, request, found, options));
+  const { stopped, ...read } = await stores.library.transaction((current) =>
+    mergeFound(current, request, found, options),
+  );
   const followed = await followIfThere(stores, options.onEvent);
+  if (stopped !== null) {
+    const [done, total] = [stopped.done, stopped.total].map((count) => count.toLocaleString('en'));
+    throw new StemmaError('internal', `Interrupted. ${done} of ${total} records are stored.`, {
+      hint: 'The same ingest goes on from there.',
+    });
+  }
   const corrections = describeCorrections([...found.online.records, ...found.online.edge]);
   return {
     ...read,
@@ -222,7 +217,7 @@ async function mergeFound(
   request: IngestRequest,
   found: Found,
   { onEvent = () => {}, signal }: IngestOptions,
-): Promise<Pick<IngestReport, 'lists' | 'changedKeys'>> {
+): Promise<Pick<IngestReport, 'lists' | 'changedKeys'> & Pick<LibraryUpdated, 'stopped'>> {
   if (request.isWanted?.() === false) {
     throw new StemmaError('internal', 'Another process has done this ingest meanwhile; nothing was written.');
   }
@@ -231,13 +226,14 @@ async function mergeFound(
   const decisions = await readListDecisions(library, lists, request);
   const formerly = checkDecided(parseListDecisions(storedDecisions(library))).decided;
   for (const id of removeLists) decisions.delete(id);
-  onEvent({ type: 'stage', stage: 'merge', done: 0, total: 1 });
+  let records = 1;
+  const onProgress = (done: number, total: number) => stageProgress('merge', onEvent)(done, (records = total));
   // What a moved folder has under its former origin goes; the list comes back under its id.
   const moved = lists.given.filter((_, at) => request.lists[at]!.pdfs?.movedFrom !== undefined);
   const removed = library.lists
     .some([...removeLists, ...moved.map(({ list }) => list.id)])
     .filter(({ origin }) => moved.every(({ list }) => list.origin !== origin));
-  const { inForce, changedKeys } = await updateLibrary(library, {
+  const { inForce, changedKeys, stopped } = await updateLibrary(library, {
     evidence: gatherEvidence(library, request, found),
     given: lists.given,
     removed,
@@ -245,14 +241,16 @@ async function mergeFound(
     formerly,
     sources: [...request.sources, ...request.collections],
     searched: found.online.searched,
+    onProgress,
     signal,
   });
   keepDecisions(library, decisions);
   noteTopics(library, found.topics ?? []);
-  signal?.throwIfAborted();
-  onEvent({ type: 'stage', stage: 'merge', done: 1, total: 1 });
+  if (stopped !== null) return { stopped, lists: [] };
+  onProgress(records, records);
   const isKnown = (id: string) => library.papers.find([id]).size > 0 || library.evidence.records([id]).size > 0;
   return {
+    stopped,
     ...(changedKeys.length > 0 && { changedKeys }),
     lists: lists.given.map((list) =>
       listReport(library, { ...list, warnings: [...list.warnings, ...inForce.warningsFor(list.list.id, isKnown)] }),
@@ -282,22 +280,5 @@ function gatherEvidence(library: Library, { collections, lists }: IngestRequest,
       ...found.references,
       ...pdfs.flatMap(({ references }) => references),
     ],
-  };
-}
-
-function keptLists(library: Library, { lists, removeLists = [] }: IngestRequest): ReadingList[] {
-  return atNewOrigins(
-    library.lists.all().filter(({ id }) => !removeLists.includes(id)),
-    lists,
-  );
-}
-
-function listReport(library: Library, { list, items, warnings }: ReadList): IngestReport['lists'][number] {
-  const entries = library.lists.entries(list.id);
-  const needsYou = entries.filter(({ status }) => status === 'ambiguous' || status === 'unresolved');
-  return {
-    ...summarizeList(list, entries),
-    needsYou,
-    warnings: [...warnings, ...otherPaperWarnings(library, items, entries)],
   };
 }

@@ -43,7 +43,7 @@ export async function readListDecisions(
 }
 
 /** Whether a list is a file of this machine. Without a decisions file beside it, it has no decisions any more. */
-export function isHere({ origin }: ReadingList): boolean {
+export function isHere({ origin }: Pick<ReadingList, 'origin'>): boolean {
   return isAbsolute(origin) && existsSync(origin);
 }
 

@@ -4,7 +4,7 @@ import { scholarlyKinds } from '../../graph/model/reading-list.ts';
 import { type Evidence, listSource, type SourceRecord, type SourceReference } from '../evidence.ts';
 import type { EntryDecision } from '../library/decisions/decisions.ts';
 import { canonicalId } from '../library/decisions/decisions-check.ts';
-import type { PaperMention, ReadItem } from '../read/entry/read-item.ts';
+import type { CitedReference, PaperMention, ReadItem } from '../read/entry/read-item.ts';
 import type { ReadList } from './list-input.ts';
 
 /** Keys its strings; those of its records begin with it. */
@@ -30,28 +30,52 @@ export function evidenceOfList(
   decisions: ReadonlyMap<string, EntryDecision>,
 ): Evidence {
   const records: SourceRecord[] = [];
-  const references: SourceReference[] = [];
   const cited: SourceReference[] = [];
-  const print = (reference: Omit<SourceReference, 'record' | 'order'>) =>
-    references.push({ record: listKey(list), order: references.length + 1, ...reference });
-  for (const item of items) {
-    const decision = decisions.get(item.key);
-    for (const id of decision?.papers ?? []) {
-      const identifiers = identifiersOf(canonicalId(id));
-      // Without a title, so that it joins the work whatever the line says.
-      if (identifiers !== null) print({ ...untitled(item), identifiers });
-    }
-    if (decision !== undefined || !scholarlyKinds.has(item.kind)) continue;
-    for (const [at, mention] of item.mentions.entries()) {
-      if (mention.record !== undefined && mention.title !== '') {
-        const record = toRecord(entryKey(list, item, at), mention.record, title);
-        records.push({ ...record, ...referencesKnown(mention) });
-        for (const [index, reference] of (mention.references ?? []).entries())
-          cited.push({ record: record.key, order: index + 1, ...reference });
-      } else if (mention.pdfRecord === undefined && makesStub(mention)) print(toReference(item, mention));
+  for (const item of items.filter(({ key }) => !decisions.has(key))) {
+    for (const [at, mention] of recordMentions(item)) {
+      const record = toRecord(entryKey(list, item, at), mention.record!, title);
+      records.push({ ...record, ...referencesKnown(mention) });
+      for (const [index, reference] of (mention.references ?? []).entries())
+        cited.push({ record: record.key, order: index + 1, ...reference });
     }
   }
-  return { records, references: references.concat(cited) };
+  return { records, references: printedByLines(list, items, decisions).concat(cited) };
+}
+
+/** Of the records that an item gives while nothing is decided on it. */
+export function recordKeysOf(list: { readonly origin: string }, item: ReadItem): string[] {
+  return recordMentions(item).map(([at]) => entryKey(list, item, at));
+}
+
+/** The references of the list itself. Items that print nothing may be left out. */
+export function printedByLines(
+  list: { readonly origin: string },
+  items: readonly ReadItem[],
+  decisions: ReadonlyMap<string, EntryDecision>,
+): SourceReference[] {
+  return items
+    .flatMap((item) => printedBy(item, decisions.get(item.key)))
+    .map((reference, at) => ({ record: listKey(list), order: at + 1, ...reference }));
+}
+
+export function printedBy(item: ReadItem, decision: EntryDecision | undefined): CitedReference[] {
+  if (decision !== undefined) {
+    // Without a title, so that it joins the work whatever the line says.
+    const named = (decision.papers ?? []).flatMap((id) => identifiersOf(canonicalId(id)) ?? []);
+    return named.map((identifiers) => ({ ...untitled(item), identifiers }));
+  }
+  if (!scholarlyKinds.has(item.kind)) return [];
+  return item.mentions
+    .filter((mention) => !isRecord(mention) && mention.pdfRecord === undefined && makesStub(mention))
+    .map((mention) => toReference(item, mention));
+}
+
+function recordMentions({ kind, mentions }: ReadItem): [at: number, mention: PaperMention][] {
+  return scholarlyKinds.has(kind) ? [...mentions.entries()].filter(([, mention]) => isRecord(mention)) : [];
+}
+
+function isRecord({ record, title }: PaperMention): boolean {
+  return record !== undefined && title !== '';
 }
 
 /** A PMID or the like without a title would make a paper with neither name nor id: the line waits for a source instead. */

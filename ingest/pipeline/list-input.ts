@@ -73,6 +73,9 @@ export interface ReadList extends ReadListResult {
   readonly list: ReadingList;
 }
 
+/** A list of the library; with its text if lines are added to it. */
+export type KnownList = Omit<ReadingList, 'text'> & { readonly text?: string };
+
 /** What standard input is known by; each title that comes in by it is a list of its own. */
 export const standardInput = '-';
 
@@ -213,7 +216,7 @@ export interface ReadLists {
  * Parses lists, and gives each the id of the list with the same origin, else a new one that no other list has.
  * @throws StemmaError `bad-input` for a list without entries; what the readers say
  */
-export function readGivenLists(inputs: readonly ListText[], known: readonly ReadingList[], home?: string): ReadLists {
+export function readGivenLists(inputs: readonly ListText[], known: readonly KnownList[], home?: string): ReadLists {
   const read = inputs.map((input) => readGiven(input, known, home));
   const ids = assignListIds(
     known,
@@ -224,7 +227,7 @@ export function readGivenLists(inputs: readonly ListText[], known: readonly Read
   };
 }
 
-function readGiven(input: ListText, known: readonly ReadingList[], home: string | undefined): ReadList {
+function readGiven(input: ListText, known: readonly KnownList[], home: string | undefined): ReadList {
   const format = input.format ?? detectFormat(input.text, input.origin);
   const text = input.adds === true ? withFormerLines(input, known) : input.text;
   const result = input.adds === true ? readListText(text, { name: input.name, format }) : readOnce(input, format);
@@ -234,8 +237,9 @@ function readGiven(input: ListText, known: readonly ReadingList[], home: string 
       ? `${standardInput}:${result.title}`
       : (postedAsFile(input, known, home) ?? input.origin);
   const former = known.find((list) => list.origin === origin);
+  const fingerprint = createHash('sha256').update(text).digest('hex');
   // What a release has stored stays readable.
-  for (const { line, mentions } of former?.text === text ? [] : result.items)
+  for (const { line, mentions } of former?.fingerprint === fingerprint ? [] : result.items)
     for (const { record } of mentions) checkLength('title', record?.title, `${input.name}, line ${line}`);
   const list: ReadingList = {
     id: former?.id ?? '',
@@ -243,7 +247,7 @@ function readGiven(input: ListText, known: readonly ReadingList[], home: string 
     url: input.url ?? null,
     origin,
     text,
-    fingerprint: createHash('sha256').update(text).digest('hex'),
+    fingerprint,
     format,
     ...(former?.titleGiven === true ? { titleGiven: true } : {}),
   };
@@ -265,7 +269,7 @@ export function readAgain(list: ReadingList): ReadList {
 }
 
 /** Sorted, so that it does not show in which order they came. */
-function withFormerLines({ text, origin }: ListText, known: readonly ReadingList[]): string {
+function withFormerLines({ text, origin }: ListText, known: readonly KnownList[]): string {
   const former = known.find((list) => list.origin === origin)?.text ?? '';
   const lines = `${former}\n${text}`.split('\n').filter((line) => line.trim() !== '');
   return `${[...new Set(lines)].sort().join('\n')}\n`;

@@ -3,14 +3,20 @@ import { parseIdentifier } from '../../graph/model/identifiers.ts';
 import type { StoredEntry } from '../../graph/model/reading-list.ts';
 import type { PlacedDecisions } from '../library/decisions/decisions-place.ts';
 import type { Library } from '../library/library.ts';
-import type { KeyedEntry } from '../library/lists/list-rows.ts';
+import type { KeyedEntry, ListHead, ToldRecords } from '../library/lists/list-rows.ts';
+import type { ReadItem } from '../read/entry/read-item.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
-import { entryKey, listKey } from './list-evidence.ts';
-import type { ReadList } from './list-input.ts';
+import { entryKey, listKey, printedBy } from './list-evidence.ts';
 import type { OnlineFindings } from './online/find-online.ts';
 import type { SearchedItem } from './online/search-titles.ts';
 import { LibraryCandidates } from './resolve/library-candidates.ts';
 import { type ResolvedItem, resolveItems, toEntry } from './resolve/resolve-list.ts';
+
+/** All items of a list, or some. */
+interface ListItems {
+  readonly list: ListHead;
+  readonly items: readonly ReadItem[];
+}
 
 /** A list that is being ingested. */
 export interface GivenResolving {
@@ -22,7 +28,7 @@ export interface GivenResolving {
 
 export async function resolveGiven(
   library: Library,
-  list: ReadList,
+  list: ListItems,
   decisions: PlacedDecisions | undefined,
   { sources, searched }: GivenResolving,
 ): Promise<KeyedEntry[]> {
@@ -33,11 +39,12 @@ export async function resolveGiven(
 /** A list that is not given now: no source is asked, and what they said before stands. */
 export async function resolveAgain(
   library: Library,
-  list: ReadList,
+  list: ListItems,
   decisions: PlacedDecisions | undefined,
+  { entries, told }: { readonly entries: readonly StoredEntry[]; readonly told: ToldRecords },
 ): Promise<KeyedEntry[]> {
-  const former = new Map(library.lists.entries(list.list.id).map((entry) => [entry.key, entry]));
-  const provider = new LibraryCandidates(library, [], library.lists.told(list.list.id));
+  const former = new Map(entries.map((entry) => [entry.key, entry]));
+  const provider = new LibraryCandidates(library, [], told);
   const resolved = await resolveAll(library, list, decisions, provider);
   return resolved.map(({ entry, ...rest }) => ({
     entry: withFormerCandidates(library, entry, former.get(entry.key)),
@@ -47,7 +54,7 @@ export async function resolveAgain(
 
 async function resolveAll(
   library: Library,
-  { list, items }: ReadList,
+  { list, items }: ListItems,
   decisions: PlacedDecisions | undefined,
   provider: LibraryCandidates,
 ): Promise<KeyedEntry[]> {
@@ -59,7 +66,8 @@ async function resolveAll(
     const word = decision === undefined ? undefined : { ...decision, ...(papers === undefined ? {} : { papers }) };
     const decided = (decision?.papers ?? []).map((id) => `id ${parseIdentifier(id) ?? id}`);
     const entry = withKeptMatch(library, list.id, toEntry(withOwnRecords(library, list, resolved!), word));
-    entries.push({ entry, keys: [...provider.takeAsked(), ...decided], told: provider.takeTold() });
+    const prints = printedBy(item, decision).length > 0;
+    entries.push({ entry, item, prints, keys: [...provider.takeAsked(), ...decided], told: provider.takeTold() });
   }
   return entries;
 }
@@ -80,7 +88,7 @@ function withKeptMatch(library: Library, list: string, entry: StoredEntry): Stor
 }
 
 /** An entry of a bibliography means at least the work that has it as a record. A PDF means exactly that work. */
-function withOwnRecords(library: Library, list: ReadList['list'], resolved: ResolvedItem): ResolvedItem {
+function withOwnRecords(library: Library, list: ListHead, resolved: ResolvedItem): ResolvedItem {
   const { item, matches } = resolved;
   const pdfRecord = item.mentions[0]?.pdfRecord;
   const record = item.mentions[0]?.record;

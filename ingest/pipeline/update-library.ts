@@ -2,26 +2,31 @@
  * One change of the library, within a transaction: lists that come, change or go, with new evidence. Merges what is new, and
  * looks up again the lines, of any list, that it may concern. The result is a pure function of all that was ever given.
  */
-import type { ReadingList } from '../../graph/model/reading-list.ts';
+
+import { setImmediate } from 'node:timers/promises';
 import type { Evidence } from '../evidence.ts';
 import type { ListDecisions } from '../library/decisions/decisions.ts';
+import type { EvidenceWritten, MergeStep } from '../library/evidence/evidence-rows.ts';
 import type { ChangedKey } from '../library/identity/key-rows.ts';
 import type { Library } from '../library/library.ts';
+import type { ListHead } from '../library/lists/list-rows.ts';
 import type { Decided } from '../works/clusters.ts';
 import { type DecisionsInForce, putInForce } from './decisions-in-force.ts';
 import { evidenceOfList, keptKey, listKey } from './list-evidence.ts';
-import { type ReadList, readAgain } from './list-input.ts';
+import type { ReadList } from './list-input.ts';
+import { type LookedUpEntry, lookUpLines, lookUpWhole } from './look-up-again.ts';
 import { pdfKeyPrefix } from './pdfs/pdf-evidence.ts';
-import { type GivenResolving, resolveAgain, resolveGiven } from './resolve-lists.ts';
+import { type GivenResolving, resolveGiven } from './resolve-lists.ts';
+import { decidedLines, type OnSlow, readWhole } from './stored-lines.ts';
 
 export interface LibraryUpdate extends GivenResolving {
   readonly evidence: Evidence;
   /** Lists as they were read now. */
   readonly given?: readonly ReadList[];
-  /** Lists of the library on which decisions changed. */
-  readonly decided?: readonly ReadingList[];
+  /** A list of the library on which decisions changed, with those that it had. */
+  readonly decided?: { readonly list: string; readonly before: ListDecisions };
   /** Lists that go, with what only they print. */
-  readonly removed?: readonly ReadingList[];
+  readonly removed?: readonly ListHead[];
   /** Keys of records that go with their strings. */
   readonly removedRecords?: readonly string[];
   /** On all lists, by list id, as they are to stand. */
@@ -29,6 +34,11 @@ export interface LibraryUpdate extends GivenResolving {
   /** On pairs of works, as the last merge took them. */
   readonly formerly: Decided;
   readonly signal?: AbortSignal | undefined;
+  /** Records merged so far; not called for the last. */
+  readonly onProgress?: (done: number, total: number) => void;
+  /** Merges only one part of the stale forms. */
+  readonly someStale?: boolean;
+  readonly onSlow?: OnSlow | undefined;
 }
 
 export interface LibraryUpdated {
@@ -36,11 +46,17 @@ export interface LibraryUpdated {
   /** Records and strings that were new, different or gone. */
   readonly changed: number;
   readonly changedKeys: readonly ChangedKey[];
+  /** Those of the `decided` list that were looked up again. */
+  readonly entries: readonly LookedUpEntry[];
+  /** Records of the given lists, if `signal` left some of them to the next ingest. */
+  readonly stopped: MergeStep | null;
 }
 
 export async function updateLibrary(library: Library, update: LibraryUpdate): Promise<LibraryUpdated> {
-  const { given = [], decided = [], removed = [], removedRecords = [], decisions, signal } = update;
-  const again = decided.map(readAgain);
+  const { given = [], decided, removed = [], removedRecords = [], decisions, signal, onSlow } = update;
+  const lines =
+    decided && decidedLines(library, decided.list, { ...decided, now: decisions.get(decided.list) }, onSlow);
+  const again = decided !== undefined && lines === null ? [readWhole(library, decided.list, onSlow)] : [];
   const lists = [...given, ...again];
   const inForce = putInForce(decisions, lists);
   const now = inForce.checked.decided;
@@ -48,36 +64,84 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
   const records = [...update.evidence.records, ...own.flatMap((one) => one.records)];
   const kept = new Set(records.map(({ key }) => key));
   const former = lists.flatMap(({ list }) => library.evidence.keysFrom(`${listKey(list)}#`));
-  const written = library.evidence.write({
+  const steps = library.evidence.writing({
     records,
-    references: [...update.evidence.references, ...own.flatMap((one) => one.references)],
+    references: [...update.evidence.references, ...own.flatMap((one) => one.references), ...(lines?.references ?? [])],
     whole: [
+      ...(lines ? [listKey(lines.list)] : []),
       ...lists.map(({ list }) => listKey(list)),
       ...former,
       ...records.filter(({ file }) => file !== undefined).map(({ key }) => key),
     ],
     removed: [
       ...removedRecords,
+      ...(lines?.removed ?? []),
       ...pdfsGone(library, update, kept),
       ...former.filter((key) => !kept.has(key)),
       ...removed.flatMap((list) => [listKey(list), keptKey(list), ...library.evidence.keysFrom(`${listKey(list)}#`)]),
     ],
     decided: now,
     decidedIds: [...idsOfChangedPairs(update.formerly, now), ...idsStillApart(library, now)],
+    someStale: update.someStale === true,
+  });
+  const { written, isKept } = await mergeInSteps(steps, update);
+  // A list of which nothing was merged stays as it was.
+  const begun = given.filter(({ list }, at) => {
+    const keys = own[at]!.records.map(({ key }) => key);
+    return keys.length === 0 || decisions.has(list.id) || !keys.every((key) => written.waiting.has(key));
   });
   library.pending.removeOf(removedRecords);
   for (const { id } of removed) library.lists.remove(id);
-  for (const list of given) {
-    signal?.throwIfAborted();
+  for (const list of begun) {
+    if (!isKept) signal?.throwIfAborted();
     library.lists.write(list.list);
     const entries = await resolveGiven(library, list, inForce.placed.get(list.list.id), update);
     library.lists.writeEntries(list.list.id, entries);
   }
-  const changedLists = await lookUpAgain(library, update, written, new Set(given.map(({ list }) => list.id)), inForce);
-  library.notes.note({
-    lists: [...new Set([...removed, ...given.map(({ list }) => list)].map(({ id }) => id)), ...changedLists],
-  });
-  return { inForce, changed: written.records + written.references, changedKeys: written.changedKeys };
+  const concerned = concernedLines(library, written, [...begun, ...again]);
+  if (lines) concerned.set(lines.list.id, [...lines.positions, ...(concerned.get(lines.list.id) ?? [])]);
+  let entries = again[0] === undefined ? [] : await lookUpWhole(library, again[0], decisions.get(again[0].list.id));
+  for (const [id, positions] of concerned) {
+    const lookedUp = await lookUpLines(library, id, positions, decisions.get(id), onSlow);
+    if (id === decided?.list) entries = lookedUp;
+  }
+  library.notes.note({ lists: [...new Set([...removed, ...begun.map(({ list }) => list)].map(({ id }) => id))] });
+  if (!isKept) signal?.throwIfAborted();
+  const waiting = own.flatMap((one) => one.records).filter(({ key }) => written.waiting.has(key)).length;
+  const total = own.reduce((sum, one) => sum + one.records.length, 0);
+  return {
+    inForce,
+    entries,
+    changed: written.records + written.references,
+    changedKeys: written.changedKeys,
+    stopped: written.waiting.size === 0 ? null : { done: total - waiting, total },
+  };
+}
+
+/**
+ * Tells progress, and lets signals through between the parts of a large merge. Once a part is merged, `signal` no longer undoes
+ * the change (`isKept`): the records of the given lists that remain are left to the next ingest.
+ */
+async function mergeInSteps(
+  steps: ReturnType<Library['evidence']['writing']>,
+  { given = [], signal, onProgress }: LibraryUpdate,
+): Promise<{ readonly written: EvidenceWritten; readonly isKept: boolean }> {
+  const isListed = (record: string) => given.some(({ list }) => record.startsWith(`${listKey(list)}#`));
+  let isKept = false;
+  let step = steps.next();
+  while (!step.done) {
+    const { done, total } = step.value;
+    if (done < total) onProgress?.(done, total);
+    if (done > 0 && done < total) {
+      isKept = true;
+      // A signal that came while the thread was blocked needs a whole turn of the event loop.
+      await setImmediate();
+      await setImmediate();
+    }
+    if (!isKept) signal?.throwIfAborted();
+    step = steps.next(signal?.aborted === true ? isListed : undefined);
+  }
+  return { written: step.value, isKept };
 }
 
 /** Records of the PDFs that their list no longer has. */
@@ -88,26 +152,11 @@ function pdfsGone(library: Library, { given = [], removed = [] }: LibraryUpdate,
     .filter((key) => !read.has(key) && !listed.has(key));
 }
 
-/** Lists that are not given now, with a line that may mean something else. @returns those in which one does */
-async function lookUpAgain(
-  library: Library,
-  { decided = [], decisions }: LibraryUpdate,
-  written: { readonly touched: Iterable<number>; readonly gone: readonly string[] },
-  given: ReadonlySet<string>,
-  inForce: DecisionsInForce,
-): Promise<string[]> {
-  if (library.lists.ids().every((id) => given.has(id))) return [];
-  const concerned = new Set([
-    ...library.lists.concerned(written.touched, written.gone),
-    ...decided.map(({ id }) => id),
-  ]);
-  const changed: string[] = [];
-  for (const list of library.lists.some([...concerned].filter((id) => !given.has(id)))) {
-    const read = readAgain(list);
-    const placed = inForce.placed.get(list.id) ?? putInForce(decisions, [read]).placed.get(list.id);
-    if (library.lists.writeEntries(list.id, await resolveAgain(library, read, placed))) changed.push(list.id);
-  }
-  return changed;
+/** By list, the lines that may mean something else now; without the lists that are looked up whole. */
+function concernedLines(library: Library, written: EvidenceWritten, whole: readonly ReadList[]): Map<string, number[]> {
+  const ids = new Set(whole.map(({ list }) => list.id));
+  if (library.lists.ids().every((id) => ids.has(id))) return new Map();
+  return new Map([...library.lists.concerned(written.touched, written.papers)].filter(([id]) => !ids.has(id)));
 }
 
 /** Version 0.2 kept "same work" decisions when it migrated a store, but did not apply them. */

@@ -58,7 +58,8 @@ interface Running {
   readonly onEnd: () => Promise<void>;
 }
 
-const mostWaiting = 8;
+/** Web of Science exports 500 records a file, so a large field comes as 40 files at once. */
+const mostWaiting = 50;
 /** How many finished jobs are kept. */
 const remembered = 50;
 const notesKept = 20;

@@ -13,7 +13,7 @@ export async function resumeJobs(jobs: Jobs, library: Library, home: string): Pr
   try {
     for (const path of await postedFiles(home)) startPosted(jobs, path, (await readPosted(path)).name);
     const kept = library.lists.decisions();
-    for (const list of library.lists.all()) {
+    for (const list of library.lists.heads()) {
       const { json } = await findDecisions(list, home);
       if (json !== null && json !== kept.get(list.id)) {
         jobs.start({ kind: 'decisions', list: list.id }, `decisions of ${list.title}`);

@@ -1,6 +1,7 @@
 /** Reviewing a list: its open entries, and a person's decisions. */
 import PQueue from 'p-queue';
 import type { z } from 'zod';
+import { noSuchList, withPapers } from '../../graph/engine/queries/lists.ts';
 import { type Engine, isStemmaError, parseIdentifier, StemmaError, shorten } from '../../graph/index.ts';
 import {
   type Decision,
@@ -55,8 +56,8 @@ export const reviewRoutes: readonly AnyRoute[] = [
   }),
 ];
 
-/** So long a person waits for an ingest that writes. */
-const writerPatienceMs = 2_000;
+/** A person waits two seconds for an ingest that writes. What is slow becomes a job, so that other requests go on. */
+const quickly = { patience: 2_000, onlyQuick: true };
 
 /** Runs decisions one at a time: two at once would overwrite each other's file. */
 const deciding = new PQueue({ concurrency: 1 });
@@ -64,15 +65,15 @@ const deciding = new PQueue({ concurrency: 1 });
 async function decide(listId: string, body: Body, context: RouteContext) {
   const { engine, config, jobs } = context;
   const stores = storesOf(context);
-  const before = await engine.list(listId);
-  const decision = toDecision(body, (key) => before.items.find((item) => item.key === key)?.text);
+  const list = stores.library.lists.head(listId);
+  if (list === undefined) throw await noSuchList(engine.store, listId);
+  const decision = toDecision(body, (key) => stores.library.lists.entriesWith(listId, [key])[0]?.text);
   await checkIds(engine, decision);
-  const { list } = stores.library.lists.find(listId)!;
   const file = await findDecisions(list, config.home);
   const current = decisionsToEdit(stores.library, list.id, file.json);
   const json = withDecision(current, list.id, decision, new Date().toISOString().slice(0, 10));
   await writeWhole(file.path, json);
-  const settled = await settle(stores, list.id, () => findDecisions(list, config.home), writerPatienceMs).catch(
+  const settled = await settle(stores, list.id, () => findDecisions(list, config.home), quickly).catch(
     (error: unknown) => {
       // While an ingest writes, the decision waits in its file; a job brings it into the graph.
       if (isStemmaError(error) && error.code === 'store-busy') return null;
@@ -83,12 +84,11 @@ async function decide(listId: string, body: Body, context: RouteContext) {
     const job = jobs.start({ kind: 'decisions', list: list.id }, `decisions of ${list.title}`);
     return { file: file.path, changed: [], job };
   }
-  const after = new Map((await engine.list(listId)).items.map((item) => [item.key, item]));
-  const changed = settled.flatMap((one) => {
-    const entry = after.get(one.after.key);
-    const { status, decidedBy, papers } = one.before;
-    return entry === undefined ? [] : [{ before: { status, decidedBy, papers }, entry }];
-  });
+  const papers = await engine.store.papers(settled.flatMap(({ after }) => after.papers));
+  const changed = settled.map(({ before: { status, decidedBy, papers: ids }, after: { evidence, ...line } }) => ({
+    before: { status, decidedBy, papers: ids },
+    entry: withPapers(line, papers, evidence),
+  }));
   return { file: file.path, changed, job: null };
 }
 

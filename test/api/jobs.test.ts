@@ -177,9 +177,9 @@ describe('an ingest of a posted list', () => {
       (_, { signal }) => new Promise((resolve) => signal.addEventListener('abort', resolve)),
     );
     const statuses: number[] = [];
-    for (let sent = 0; sent < 12; sent++) statuses.push((await request(app).post('/api/lists').send(list)).status);
+    for (let sent = 0; sent < 54; sent++) statuses.push((await request(app).post('/api/lists').send(list)).status);
     const taken = statuses.filter((status) => status === 200).length;
-    expect(taken).toBeLessThan(12);
+    expect(taken).toBe(51);
     expect(await postedFiles(home)).toHaveLength(taken);
     await request(app).post('/api/lists').send({ name: '', text: 'x' }).expect(400);
     await request(app).get('/api/jobs/none/events').expect(404);

@@ -85,9 +85,9 @@ function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: stri
       });
     on<RunningJob>('job', (told) => told);
     on<RunningJob['progress'][number]>('stage', (told) => {
-      const { stage, done, total } = told;
+      const { stage, done, total, secondsLeft = null } = told;
       const others = current.progress.filter((each) => each.stage !== stage);
-      return { ...current, progress: [...others, { stage, done, total }] };
+      return { ...current, progress: [...others, { stage, done, total, secondsLeft }] };
     });
     on<Pick<RunningJob, 'lines'>>('lines', ({ lines }) => ({ ...current, lines: withLines(current.lines, lines) }));
     events.addEventListener('error', () => {

@@ -119,6 +119,19 @@ export function doneShare({ status, progress }: Pick<RunningJob, 'status' | 'pro
   return (through + part * (current === undefined ? 0 : shares[current.stage])) / 100;
 }
 
+/** From this many records on, merging and storing take long enough to be told. */
+const manyRecords = 200;
+
+/** How far a large list is merged or stored, with the time left; null before that, and for a small list. */
+export function storingWords({ progress }: Pick<RunningJob, 'progress'>): string | null {
+  const [merge, store] = ['merge', 'store'].map((name) => progress.find(({ stage }) => stage === name));
+  if (merge === undefined || merge.total < manyRecords) return null;
+  const [done, total] = [merge.done, merge.total].map((count) => count.toLocaleString('en'));
+  const seconds = Math.ceil((store ?? merge).secondsLeft ?? 0);
+  const left = seconds === 0 ? '' : `, ${seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`} left`;
+  return store === undefined ? `${done} of ${total} records merged${left}` : `Storing the graph${left}`;
+}
+
 /** What could not be looked up, and why; null when everything was. */
 export function notLookedUp(report: unknown): string | null {
   const { online } = (report ?? {}) as Partial<JobReport>;

@@ -54,10 +54,12 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
     }
   }
 
-  async function addOne(given: NewList) {
+  /** @param turn ends when the lists before it are done: a browser has few connections, and each watched job holds one */
+  async function addOne(given: NewList, sending: Promise<RunningJob>, turn: Promise<void>) {
     try {
-      const job = await allowed(() => api.add(given));
+      const job = await sending;
       change(given, { job });
+      await turn;
       const ended = await api.watch(job, (now) => change(given, { job: now }));
       if (ended.status === 'done') {
         await readAgain(given, (ended.report as JobReport).lists[0]!.id);
@@ -116,7 +118,15 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
     add: async (given) => {
       const fresh = given.map((one) => ({ ...begun, given: one }));
       lists.value = [...lists.peek(), ...fresh];
-      await Promise.all(given.map(addOne));
+      // One after the other, so that the server runs them in the order in which they are watched.
+      let sent: Promise<unknown> = Promise.resolve();
+      let turn = Promise.resolve();
+      for (const one of given) {
+        const sending = sent.then(() => allowed(() => api.add(one)));
+        sent = sending.catch(() => {});
+        turn = Promise.all([turn, addOne(one, sending, turn)]).then(() => {});
+      }
+      await turn;
     },
     settle: async (id) => {
       const given: NewList = { name: id };

@@ -23,7 +23,7 @@ export async function listWithEntries(
   };
 }
 
-function withPapers(
+export function withPapers(
   { papers: ids, ...entry }: ListLine,
   known: ReadonlyMap<string, CountedPaper>,
   evidence: MatchEvidence | undefined,

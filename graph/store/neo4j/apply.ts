@@ -6,7 +6,7 @@ import type { ManagedTransaction } from 'neo4j-driver';
 import type { ApplyResult, GraphChanges } from '../graph-store.ts';
 import { noteChange } from './recent-changes.ts';
 import { removeCitationsOf, writeCitations } from './write-citations.ts';
-import { nameInLines, removeLists, writeLists } from './write-lists.ts';
+import { nameInLines, removeLists, writeLines, writeLists } from './write-lists.ts';
 import { movePapers, removePapers, writeAliases, writePapers } from './write-papers.ts';
 import { linkSystems, writeSystems } from './write-systems.ts';
 import { Writing } from './writing.ts';
@@ -45,6 +45,7 @@ export async function applyChanges(
     await linkSystems(writing, renamed);
   }
   await writeLists(writing, changes.lists ?? []);
+  await writeLines(writing, changes.lines ?? []);
   if (changes.systems !== undefined) await writeSystems(writing, changes.systems);
   if (changes.origin !== undefined && !isFilling) await writing.run(setOrigin, { ...changes.origin });
   return {

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Integer, int } from 'neo4j-driver';
 import { entryKinds, entryStatuses, type LinkRole, linkRoles } from '../../model/reading-list.ts';
 import { shorten } from '../../model/shorten.ts';
-import type { ListContents, ListLine } from '../graph-store.ts';
+import type { ChangedLine, ListContents, ListLine } from '../graph-store.ts';
 import { asStored, number, oneOf, type Properties, text, texts } from './properties.ts';
 import type { Writing } from './writing.ts';
 
@@ -35,6 +35,12 @@ const cypher = {
     WITH line, parent ORDER BY above.order DESC
     WITH line, head(collect(parent)) AS parent
     CREATE (line)-[:UNDER]->(parent)`,
+  replaceLines: `UNWIND $rows AS row
+    MATCH (:ReadingList {id: row.list})-[:HAS_SECTION]->()-[:HAS_LINE {order: row.order}]->(line:Line)
+    SET line += row.properties
+    FOREACH (names IN [(line)-[n:NAMES]->() | n] | DELETE names)
+    WITH line UNWIND line.papers AS id
+    MATCH (p:Paper {id: id}) MERGE (line)-[:NAMES]->(p)`,
   name: `MATCH (line:Line) UNWIND line.papers AS id
     WITH line, id WHERE id IN $rows
     MATCH (p:Paper {id: id}) MERGE (line)-[:NAMES]->(p)`,
@@ -59,6 +65,15 @@ export async function writeLists(writing: Writing, lists: readonly ListContents[
       contents.entries.flatMap(({ papers }) => papers),
     );
   }
+}
+
+export async function writeLines(writing: Writing, lines: readonly ChangedLine[]): Promise<void> {
+  const rows = lines.map(({ list, position, line }) => ({
+    list,
+    order: int(position),
+    properties: lineProperties(line),
+  }));
+  await writing.each(cypher.replaceLines, rows);
 }
 
 /** Draws which lines name these papers, as far as the papers exist. */

@@ -4,7 +4,7 @@ import type { ApplyResult, GraphChanges, GraphOrigin } from '../graph-store.ts';
 import { movePapers } from './move-papers.ts';
 import { noteChange } from './recent-changes.ts';
 import { removeCitationsOf, writeCitations } from './write-citations.ts';
-import { removeLists, writeLists, writeSystems } from './write-lists.ts';
+import { removeLists, writeLines, writeLists, writeSystems } from './write-lists.ts';
 import { deletePapers, paperNumbers, removeOtherAliases, writeAliases, writePapers } from './write-papers.ts';
 
 /** To be called inside a write transaction, which the caller rolls back when this throws. */
@@ -18,6 +18,7 @@ export function applyChanges(connection: Connection, changes: GraphChanges): App
   aliased += removeOtherAliases(connection, whole, aliases) + writeAliases(connection, aliases);
   const citations = writeCitations(connection, given, whole);
   writeLists(connection, changes.lists ?? []);
+  writeLines(connection, changes.lines ?? []);
   if (changes.systems !== undefined) writeSystems(connection, changes.systems);
   if (changes.origin !== undefined) writeOrigin(connection, changes.origin);
   const result = {

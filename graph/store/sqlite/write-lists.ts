@@ -1,10 +1,10 @@
 /** Writing reading lists and systems, within a transaction that the caller holds. */
 
-import { summarizeList } from '../../model/reading-list.ts';
+import { type ListSummary, summarizeList } from '../../model/reading-list.ts';
 import type { System } from '../../model/system.ts';
 import type { Connection } from '../../sqlite/connection.ts';
-import { canonicalJson, idList } from '../../sqlite/documents.ts';
-import type { ListContents } from '../graph-store.ts';
+import { bodies, canonicalJson, idList } from '../../sqlite/documents.ts';
+import type { ChangedLine, ListContents, ListLine } from '../graph-store.ts';
 import { readList, readSystems } from './read-lists.ts';
 
 // Each function returns how many rows changed.
@@ -36,17 +36,35 @@ function insertList(connection: Connection, { list, entries }: ListContents): vo
     canonicalJson(summarizeList(list, entries)),
     canonicalJson(list),
   ]);
-  for (const [position, entry] of entries.entries()) {
-    connection.run('INSERT INTO entries (list, position, body) VALUES (?, ?, ?)', [
-      list.id,
-      position,
-      canonicalJson(entry),
+  for (const [position, line] of entries.entries()) insertLine(connection, { list: list.id, position, line });
+}
+
+function insertLine(connection: Connection, { list, position, line }: ChangedLine): void {
+  connection.run('INSERT INTO entries (list, position, body) VALUES (?, ?, ?)', [list, position, canonicalJson(line)]);
+  for (const paper of new Set(line.papers))
+    connection.run('INSERT INTO entry_papers (list, position, paper) VALUES (?, ?, ?)', [list, position, paper]);
+}
+
+/** Replaces single lines, and keeps the counts of their lists in step. */
+export function writeLines(connection: Connection, lines: readonly ChangedLine[]): void {
+  const at = 'WHERE list = ? AND position = ?';
+  for (const changed of lines) {
+    const { list, position, line } = changed;
+    const [former] = bodies<ListLine>(connection, `SELECT body FROM entries ${at}`, [list, position]);
+    const [summary] = bodies<ListSummary>(connection, 'SELECT summary FROM lists WHERE id = ?', [list]);
+    if (former === undefined || summary === undefined) continue;
+    for (const table of ['entry_papers', 'entries']) connection.run(`DELETE FROM ${table} ${at}`, [list, position]);
+    insertLine(connection, changed);
+    const [less, more] = [summarizeList(summary, [former]), summarizeList(summary, [line])];
+    const counts = statusCounts.map((count) => [count, summary[count] - less[count] + more[count]]);
+    connection.run('UPDATE lists SET summary = ? WHERE id = ?', [
+      canonicalJson({ ...summary, ...Object.fromEntries(counts) }),
+      list,
     ]);
-    for (const paper of new Set(entry.papers)) {
-      connection.run('INSERT INTO entry_papers (list, position, paper) VALUES (?, ?, ?)', [list.id, position, paper]);
-    }
   }
 }
+
+const statusCounts = ['scholarly', 'matched', 'ambiguous', 'unresolved', 'notAPaper'] as const;
 
 /** All systems are replaced. */
 export function writeSystems(connection: Connection, systems: readonly System[]): number {

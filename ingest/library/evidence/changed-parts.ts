@@ -1,6 +1,7 @@
 /** Compares given evidence with what is stored. */
 import { isDeepStrictEqual } from 'node:util';
-import { chunks } from '../../../graph/sqlite/documents.ts';
+import { groupBy } from '../../../graph/model/group-by.ts';
+import { canonicalJson, chunks } from '../../../graph/sqlite/documents.ts';
 import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { EvidenceChanges, RecordRows } from './record-rows.ts';
 
@@ -14,7 +15,10 @@ export interface EvidenceGiven extends Evidence {
 /** Strings merged at once: a bound on memory. */
 const batchSize = 30_000;
 
-/** What differs from what is stored, in parts of bounded size; a record comes with its own strings. */
+/**
+ * What differs from what is stored, in parts of bounded size; a record comes with its own strings. Strings of a list that
+ * only move need no merge: they get their new positions here.
+ */
 export function changedParts(
   rows: RecordRows,
   { records, references, whole = [], removed = [] }: EvidenceGiven,
@@ -45,6 +49,8 @@ export function changedParts(
         part.removed.records.push(before);
       if (after !== undefined && !goes.has(key) && !isSame(before, after)) part.added.records.push(after);
       const given = goes.has(key) ? new Map<number, SourceReference>() : (strings.get(key) ?? new Map());
+      if (before === undefined && after === undefined && isWhole.has(key) && printed.has(key))
+        printed.set(key, renumbered(rows, key, printed.get(key)!, given));
       for (const [order, former] of printed.get(key) ?? []) {
         const now = given.get(order);
         if (now === undefined ? isWhole.has(key) : !isSame(former, now)) part.removed.references.push(former);
@@ -59,11 +65,29 @@ export function changedParts(
   return isEmpty ? parts : [...parts, part];
 }
 
+type Strings = ReadonlyMap<number, SourceReference>;
+
+/** Moves each stored string to where it is given. One that is not given stays, unless another needs its place. */
+function renumbered(rows: RecordRows, key: string, stored: Strings, given: Strings): Map<number, SourceReference> {
+  const textOf = ({ record, order, ...string }: SourceReference) => canonicalJson(string);
+  const places = groupBy([...given.values()].reverse(), textOf);
+  let last = [...stored.keys(), ...given.keys()].reduce((most, order) => Math.max(most, order));
+  const moves = new Map([...stored].map(([order, string]) => [order, places.get(textOf(string))?.pop()?.order]));
+  if ([...moves].every(([from, to = from]) => from === to)) return new Map(stored);
+  const taken = new Set(moves.values());
+  const all = new Map([...moves].map(([from, to = taken.has(from) ? ++last : from]) => [from, to]));
+  rows.moveStrings(key, new Map([...all].filter(([from, to]) => from !== to)));
+  return new Map([...all].map(([from, order]) => [order, { ...stored.get(from)!, order }]));
+}
+
 function empty(): { records: SourceRecord[]; references: SourceReference[] } {
   return { records: [], references: [] };
 }
 
 /** Absent fields and those that are undefined are the same once stored. */
 function isSame(before: unknown, after: unknown): boolean {
-  return before !== undefined && isDeepStrictEqual(before, JSON.parse(JSON.stringify(after)));
+  return (
+    before !== undefined &&
+    (isDeepStrictEqual(before, after) || isDeepStrictEqual(before, JSON.parse(JSON.stringify(after))))
+  );
 }

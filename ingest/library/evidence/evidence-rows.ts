@@ -2,90 +2,112 @@
  * Records and reference strings, merged as they come: only what is connected with something new is merged again. What
  * changed is noted for the graph in the same transaction.
  */
-import { groupBy } from '../../../graph/model/group-by.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { idList } from '../../../graph/sqlite/documents.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 import type { Decided } from '../../works/clusters.ts';
-import { type Form, FormReader, toPrint, withPrints } from '../../works/forms.ts';
-import { type MergedChange, mergeChange } from '../../works/merge-changes.ts';
 import type { ChangeNotes } from '../change-notes.ts';
-import { carryKeys, keyImported } from '../identity/carry-keys.ts';
 import { FormerIds } from '../identity/former-ids.ts';
 import { type ChangedKey, KeyRows } from '../identity/key-rows.ts';
 import { NewReadings } from '../identity/new-readings.ts';
-import { findSuccessors } from '../identity/successors.ts';
 import type { ImportRows } from '../imports/import-rows.ts';
 import type { PaperEvidence } from '../papers/paper-evidence.ts';
-import { type ReplacedWorks, WorkRows } from '../papers/work-rows.ts';
 import { changedParts, type EvidenceGiven } from './changed-parts.ts';
-import { hashedKeysOf } from './form-keys.ts';
-import { type FormRow, FormRows, type PlacedForm } from './form-rows.ts';
+import { PartMerger } from './part-merger.ts';
 import { type EvidenceChanges, RecordRows } from './record-rows.ts';
 
 export interface EvidenceWrite extends EvidenceGiven {
   readonly decided: Decided;
   /** Ids in decisions on pairs that were made or taken back. */
   readonly decidedIds?: readonly string[];
+  /** Merges only one part of the stale forms, so that the caller can commit it. */
+  readonly someStale?: boolean;
 }
 
 export interface EvidenceWritten {
   /** Hashed keys of all forms that were merged again: lines of lists that have one may mean something else now. */
   readonly touched: Iterable<number>;
-  /** Ids of papers that are gone or known under another id. */
-  readonly gone: readonly string[];
+  /** Ids of papers that are gone, differ or have other records: lines that mean one may mean another now. */
+  readonly papers: readonly string[];
   readonly records: number;
   readonly references: number;
   readonly changedKeys: readonly ChangedKey[];
+  /** Keys of the records that were to come or change, and were left out on request. */
+  readonly waiting: ReadonlySet<string>;
 }
 
-/** A bound on memory. */
-const staleAtOnce = 20_000;
+/** Between two parts of a large change. */
+export interface MergeStep {
+  /** Records that come, change or go. */
+  readonly done: number;
+  readonly total: number;
+}
+
+/** Answers a step: of the remaining parts, the records for which it is true are left out, with their strings. */
+export type LeaveOut = (record: string) => boolean;
 
 export class EvidenceRows {
   readonly #connection: Connection;
-  readonly #notes: ChangeNotes;
-  readonly #imports: ImportRows;
   readonly #records: RecordRows;
-  readonly #papers: PaperEvidence;
   readonly #keys: KeyRows;
   readonly #formerIds: FormerIds;
+  readonly #merger: PartMerger;
 
   constructor(connection: Connection, notes: ChangeNotes, imports: ImportRows, papers: PaperEvidence) {
     this.#connection = connection;
-    this.#notes = notes;
-    this.#imports = imports;
     this.#records = new RecordRows(connection);
-    this.#papers = papers;
     this.#keys = new KeyRows(connection);
     this.#formerIds = new FormerIds(connection);
+    this.#merger = new PartMerger(connection, notes, imports, papers, this.#keys);
   }
 
-  write({ decided, decidedIds = [], ...given }: EvidenceWrite): EvidenceWritten {
+  write(change: EvidenceWrite): EvidenceWritten {
+    const steps = this.writing(change);
+    for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+  }
+
+  /** The same in steps: one before the first part, and one after each. */
+  *writing({
+    decided,
+    decidedIds = [],
+    someStale = false,
+    ...given
+  }: EvidenceWrite): Generator<MergeStep, EvidenceWritten, LeaveOut | undefined> {
     const touched: (readonly number[])[] = [];
-    const gone = new Set<string>();
+    const papers = new Set<string>();
     const plan = changedParts(this.#records, given);
     const changedKeys = this.#keys.watch();
     let readings: NewReadings | undefined;
     const newReading = (removed: readonly SourceReference[]) =>
       (readings ??= new NewReadings(plan.flatMap(({ added }) => added.references))).of(removed);
     const merge = (part: EvidenceChanges, pairs: Decided, ids: readonly string[]) => {
-      const written = this.#merge(part, pairs, [...ids, ...this.#formerIds.present(ids).values()], newReading);
+      const written = this.#merger.merge(part, pairs, [...ids, ...this.#formerIds.present(ids).values()], newReading);
       for (const keys of written.touched) touched.push(keys);
-      for (const id of written.gone) gone.add(id);
+      for (const id of written.papers) papers.add(id);
     };
     const inForce = this.#formerIds.inDecisions(decided);
-    while (this.staleCount() > 0) merge(nothing, inForce, []);
+    if (someStale) merge(nothing, inForce, []);
+    else while (this.staleCount() > 0) merge(nothing, inForce, []);
     // Decisions may concern forms that did not change, so they are merged even when nothing else is.
     const parts = plan.length === 0 && decidedIds.length > 0 ? [nothing] : plan;
-    for (const [at, part] of parts.entries()) merge(part, inForce, at === 0 ? decidedIds : []);
+    const total = parts.reduce((sum, part) => sum + recordsIn(part).size, 0);
+    const counts = { records: 0, references: 0 };
+    const waiting = new Set<string>();
+    let done = 0;
+    let leaveOut = yield { done, total };
+    for (const [at, whole] of parts.entries()) {
+      const part = leaveOut === undefined ? whole : without(whole, leaveOut);
+      const size = recordsIn(part).size;
+      if (leaveOut !== undefined) for (const key of recordsIn(whole)) if (leaveOut(key)) waiting.add(key);
+      if (at > 0 && size === 0) continue;
+      merge(part, inForce, at === 0 ? decidedIds : []);
+      for (const kind of ['records', 'references'] as const)
+        counts[kind] += part.added[kind].length + part.removed[kind].length;
+      leaveOut = yield { done: (done += size), total };
+    }
     // A decision whose ids this change has replaced holds for their successors.
     const renamed = [...inForce.same, ...inForce.different].filter((pair) => this.#formerIds.present(pair).size > 0);
     if (renamed.length > 0) merge(nothing, this.#formerIds.inDecisions(decided), renamed.flat());
-    const count = (kind: keyof Evidence) =>
-      plan.reduce((sum, { added, removed }) => sum + added[kind].length + removed[kind].length, 0);
-    const counts = { records: count('records'), references: count('references') };
-    return { touched: eachOf(touched), gone: [...gone], ...counts, changedKeys: changedKeys() };
+    return { touched: eachOf(touched), papers: [...papers], ...counts, waiting, changedKeys: changedKeys() };
   }
 
   /** How many forms an earlier release merged by other rules. The next `write` merges them again. */
@@ -101,188 +123,21 @@ export class EvidenceRows {
   keysFrom(beginning: string): string[] {
     return this.#records.keysFrom(beginning);
   }
-
-  #merge(part: EvidenceChanges, decided: Decided, decidedIds: readonly string[], newReading: NewReadings['of']) {
-    const reader = new FormReader();
-    const rows = new FormRows(this.#connection, reader);
-    const naming = ({ records, references }: Evidence) => ({
-      records,
-      references: references.filter((reference) => reader.namesSomething(reference)),
-    });
-    const change = mergeChange(
-      { added: naming(part.added), removed: naming(part.removed), again: rows.takeStale(staleAtOnce) },
-      rows,
-      decided,
-      decidedIds,
-      reader,
-    );
-    const former = new Map(rows.rowsOfComponents(change.replaced).map((row) => [row.form.key, row]));
-    // The keys of a printed form never change; a record may say something else under its own key.
-    const changed = new Set(part.added.records.map(({ key }) => key));
-    rows.remove([...former.values()].filter(({ form }) => changed.has(form.key)));
-    const works = new WorkRows(this.#connection);
-    const before = { forms: former, works: works.ids(new Set([...former.values()].map(({ work }) => work))), changed };
-    const replaced = works.replace([...before.works.keys()], change.merged);
-    this.#records.writeRecords(part);
-    const { placed, elsewhere, citing } = this.#place(change, before, replaced);
-    const written = placed.filter(({ isSame }) => !isSame).map(({ row }) => row);
-    const formRows = new Map(placed.flatMap(({ row }) => (row.n === undefined ? [] : [[row.form.key, row.n]])));
-    for (const [at, n] of rows.write(written).entries()) formRows.set(written[at]!.form.key, n);
-    rows.remove([...former.values()].filter(({ form }) => !formRows.has(form.key)));
-    this.#records.writeStrings(part, (reference) => formRows.get(reader.ofReference(reference).key) ?? null);
-    // A work that lost a record cites less.
-    const robbed = part.removed.records.flatMap(({ key }) => before.works.get(former.get(key)?.work ?? 0) ?? []);
-    const removed = groupBy(part.removed.references, (reference) => reader.ofReference(reference).key);
-    const reread = ({ key }: Form) => {
-      const now = removed.has(key) ? newReading(removed.get(key)!) : undefined;
-      return now && withPrints(reader.ofReference(now), [toPrint(now)]);
-    };
-    this.#note(replaced, this.#carryNames(before, change, replaced, reread), {
-      elsewhere,
-      citing: [...citing, ...robbed].filter((id) => replaced.rows.has(id)),
-      references: [...part.added.references, ...part.removed.references],
-    });
-    const isTouched = (id: string) => replaced.changed.has(id) || replaced.gone.has(id);
-    const touched = [
-      ...[...former.values()].filter(({ work }) => isTouched(before.works.get(work)!)).map(({ form }) => form),
-      ...placed.filter(({ isSame, id }) => !isSame || isTouched(id)).map(({ row }) => row.form),
-    ];
-    return { touched: touched.map(hashedKeysOf), gone: [...replaced.gone.keys()] };
-  }
-
-  /** Lets citation keys and ids follow their works. @returns the ids of papers whose key or aliases may have changed */
-  #carryNames(
-    { forms, works }: Before,
-    { merged }: MergedChange,
-    replaced: ReplacedWorks,
-    reread: (form: Form) => Form | undefined,
-  ): string[] {
-    const former = groupBy(
-      [...forms.values()].map(({ form }) => form),
-      ({ key }) => works.get(forms.get(key)!.work)!,
-    );
-    const find = (ids: readonly string[]) => this.#papers.find(ids);
-    const successors = findSuccessors({ former, works: merged.works, replaced, reread, find });
-    this.#formerIds.add(successors.ids);
-    this.#formerIds.remove([...replaced.rows.keys(), ...replaced.aliases.keys()]);
-    const heirs = [...successors.ids.values()].map((name) => replaced.aliases.get(name) ?? name);
-    return heirs.concat(carryKeys(this.#keys, merged, successors.works, find));
-  }
-
-  /** Where each form belongs after a merge, and whose citations change by that. */
-  #place({ components, merged }: MergedChange, before: Before, replaced: ReplacedWorks) {
-    const componentOf = this.#numbering(before.forms);
-    const recordRows = this.#records.rowsOf(components.flat().flatMap(({ record }) => record?.key ?? []));
-    const placed: Placed[] = [];
-    const elsewhere: number[] = [];
-    const citing = new Set<string>();
-    const heirs = groupBy(replaced.gone.values(), (id) => id);
-    for (const forms of components) {
-      const component = componentOf(forms);
-      for (const form of forms) {
-        const { work, rule } = merged.meanings.get(form)!;
-        const { id } = work.paper;
-        const known = before.changed.has(form.key) ? undefined : before.forms.get(form.key);
-        const place = { form, component, rule, work: replaced.rows.get(id)!, ...(known && { n: known.n }) };
-        const isSame = known !== undefined && isSamePlace(known, place);
-        const row = isSame || form.record === undefined ? place : { record: recordRows.get(form.key)!, ...place };
-        placed.push({ row, id, isSame });
-        const formerId = known === undefined ? undefined : before.works.get(known.work)!;
-        if (form.record !== undefined && formerId !== id) for (const one of [id, formerId ?? id]) citing.add(one);
-        if (known !== undefined && !isCarriedAlong(formerId!, id, replaced, heirs.get(id)?.length))
-          elsewhere.push(known.n);
-      }
-    }
-    return { placed, elsewhere, citing };
-  }
-
-  /** A component keeps the number of one that it had forms of, so that not all of them have to be written again. */
-  #numbering(former: ReadonlyMap<string, FormRow>): (forms: readonly Form[]) => number {
-    const [highest] = this.#connection.get<[number]>('SELECT coalesce(max(component), 0) FROM forms')!;
-    let last = [...former.values()].reduce((most, { component }) => Math.max(most, component), highest);
-    const taken = new Set<number>();
-    return (forms) => {
-      const free = forms
-        .map(({ key }) => former.get(key)?.component)
-        .find((one) => one !== undefined && !taken.has(one));
-      const number = free ?? ++last;
-      taken.add(number);
-      return number;
-    };
-  }
-
-  #note(
-    replaced: ReplacedWorks,
-    rekeyed: readonly string[],
-    { elsewhere, citing, references }: ChangedCitations,
-  ): void {
-    const others = this.#connection.all<[string]>(
-      `SELECT w.id FROM json_each(?) AS asked CROSS JOIN reference_strings AS s ON s.form = asked.value
-         CROSS JOIN forms AS f ON f.record = s.record CROSS JOIN works AS w ON w.n = f.work
-       UNION SELECT w.id FROM json_each(?) AS asked CROSS JOIN source_records AS r ON r.key = asked.value
-         CROSS JOIN forms AS f ON f.record = r.n CROSS JOIN works AS w ON w.n = f.work`,
-      [JSON.stringify(elsewhere), idList(references.map(({ record }) => record))],
-    );
-    const moves = [...replaced.gone].flatMap(([from, to]) => (to === null ? [] : [{ from, to }]));
-    const imported = this.#imports.affected(replaced);
-    keyImported(this.#keys, this.#papers.find(imported.papers).values());
-    this.#notes.note({
-      moves: [...moves, ...imported.moves],
-      papers: [
-        ...replaced.changed,
-        ...replaced.gone.keys(),
-        ...rekeyed,
-        ...citing,
-        ...others.map(([id]) => id),
-        ...imported.papers,
-      ],
-    });
-  }
 }
 
-/** What a merge replaces. */
-interface Before {
-  /** By key. */
-  readonly forms: ReadonlyMap<string, FormRow>;
-  /** Ids by row number. */
-  readonly works: ReadonlyMap<number, string>;
-  /** Keys of records that may say something else now. */
-  readonly changed: ReadonlySet<string>;
+/** Keys of the records that change, themselves or in their strings. */
+function recordsIn({ added, removed }: EvidenceChanges): Set<string> {
+  const keys = new Set([...added.records, ...removed.records].map(({ key }) => key));
+  for (const { references } of [added, removed]) for (const { record } of references) keys.add(record);
+  return keys;
 }
 
-interface Placed {
-  readonly row: PlacedForm;
-  /** Of its work. */
-  readonly id: string;
-  /** The row is there already, just so. */
-  readonly isSame: boolean;
-}
-
-/** Why works that did not change themselves may cite other papers now. */
-interface ChangedCitations {
-  /** Forms that went to another work than most of their former one: what cites them cites another paper. */
-  readonly elsewhere: readonly number[];
-  /** Ids of works that have other records than before. */
-  readonly citing: readonly string[];
-  /** Those that came or went. */
-  readonly references: readonly SourceReference[];
-}
-
-/** The graph moves all citations of a former id to the work that has it now; forms that went there too need no more. */
-function isCarriedAlong(
-  formerId: string,
-  id: string,
-  { rows, gone, before }: ReplacedWorks,
-  idsTakenOver = 0,
-): boolean {
-  if (rows.has(formerId)) return formerId === id;
-  // Of two works that became one, what cites both must be read again.
-  return gone.get(formerId) === id && !before.has(id) && idsTakenOver === 1;
-}
-
-/** Nothing about the row has to be written: a form that was read and not changed is still the same object. */
-function isSamePlace(known: FormRow, { form, component, work, rule }: PlacedForm): boolean {
-  return known.form === form && known.component === component && known.work === work && known.rule === rule;
+function without({ added, removed }: EvidenceChanges, leaveOut: LeaveOut): EvidenceChanges {
+  const rest = ({ records, references }: Evidence) => ({
+    records: records.filter(({ key }) => !leaveOut(key)),
+    references: references.filter(({ record }) => !leaveOut(record)),
+  });
+  return { added: rest(added), removed: rest(removed) };
 }
 
 /** Lazy: there can be millions, and nobody reads them unless the library has other lists. */

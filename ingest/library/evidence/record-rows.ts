@@ -76,6 +76,21 @@ export class RecordRows {
     return known?.[0] ?? this.#connection.run('INSERT INTO source_records (key) VALUES (?)', [key]).rowNumber;
   }
 
+  /** @param moves new positions by former ones, all at once */
+  moveStrings(key: string, moves: ReadonlyMap<number, number>): void {
+    const record = this.rowOf(key);
+    // By way of negative positions, so that no two strings ever have the same.
+    runForAll(
+      this.#connection,
+      (rows) => `UPDATE reference_strings SET position = -1 - (row.value ->> 2) FROM ${rows}
+        WHERE record = row.value ->> 0 AND position = row.value ->> 1`,
+      [...moves].map((move) => [record, ...move]),
+    );
+    this.#connection.run('UPDATE reference_strings SET position = -1 - position WHERE record = ? AND position < 0', [
+      record,
+    ]);
+  }
+
   /** @param formOf the row of the form that a string prints */
   writeStrings({ added, removed }: EvidenceChanges, formOf: (reference: SourceReference) => number | null): void {
     const rows = this.rowsOf(added.references.map(({ record }) => record));

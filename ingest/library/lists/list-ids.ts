@@ -12,7 +12,10 @@ const longestSlug = 60;
 const hashLetters = 8;
 
 /** The ids of all lists, by origin. New lists choose in the order of their origins, whatever the order of `given`. */
-export function assignListIds(known: readonly ReadingList[], given: readonly NamedList[]): Map<string, string> {
+export function assignListIds(
+  known: readonly Pick<ReadingList, 'id' | 'origin'>[],
+  given: readonly NamedList[],
+): Map<string, string> {
   const ids = new Map(known.map(({ origin, id }) => [origin, id]));
   const taken = new Set(ids.values());
   for (const list of given.toSorted((a, b) => (a.origin < b.origin ? -1 : 1))) {

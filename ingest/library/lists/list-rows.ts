@@ -1,10 +1,16 @@
 /** Reading lists as they were read: their text, what became of each line and why, and what persons decided. */
 
+import { groupBy } from '../../../graph/model/group-by.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
-import { type Connection, isStorable } from '../../../graph/sqlite/connection.ts';
+import { type Connection, isStorable, type SqlValue } from '../../../graph/sqlite/connection.ts';
 import { bodies, canonicalJson, idList, runForAll } from '../../../graph/sqlite/documents.ts';
+import type { ReadItem } from '../../read/entry/read-item.ts';
 import { hashKey } from '../evidence/key-hash.ts';
 import { keepMatches } from '../schema.ts';
+import { fromLineItem, toLineItem } from './line-item.ts';
+
+/** A list without its text, which may have many megabytes. */
+export type ListHead = Omit<ReadingList, 'text'>;
 
 export interface StoredList {
   readonly list: ReadingList;
@@ -21,7 +27,22 @@ export interface KeyedEntry {
   readonly keys: readonly string[];
   /** What sources said about its links and names, so that it need not be asked again. */
   readonly told?: ToldRecords;
+  /** Absent when the list's text was not read. */
+  readonly item?: ReadItem;
+  /** Whether it prints a reference of its list. */
+  readonly prints?: boolean;
 }
+
+export interface StoredLine {
+  /** From 0. */
+  readonly position: number;
+  readonly entry: StoredEntry;
+  readonly told: ToldRecords;
+  /** Enough to look the line up again; see `line-item.ts`. */
+  readonly item: ReadItem;
+}
+
+const lineTables = ['list_lines', 'line_papers', 'line_keys'];
 
 type ListRow = readonly [body: string, text: string];
 
@@ -43,6 +64,19 @@ export class ListRows {
     return this.#connection.all<ListRow>(sql, [idList(ids)]).map(toList);
   }
 
+  /** By id. */
+  heads(): ListHead[] {
+    return this.#connection.all<[string]>('SELECT body FROM read_lists ORDER BY id').map(([body]) => JSON.parse(body));
+  }
+
+  head(id: string): ListHead | undefined {
+    return bodies<ListHead>(this.#connection, 'SELECT body FROM read_lists WHERE id = ?', [id])[0];
+  }
+
+  textLength(id: string): number {
+    return this.#connection.get<[number]>('SELECT octet_length(text) FROM read_lists WHERE id = ?', [id])?.[0] ?? 0;
+  }
+
   find(id: string): StoredList | undefined {
     const [list] = this.some([id]);
     return list === undefined ? undefined : { list, entries: this.entries(id) };
@@ -50,6 +84,42 @@ export class ListRows {
 
   entries(id: string): StoredEntry[] {
     return bodies(this.#connection, 'SELECT body FROM list_lines WHERE list = ? ORDER BY position', [id]);
+  }
+
+  /** Those that have one of these keys, in the order of the text. */
+  entriesWith(list: string, keys: readonly string[]): StoredEntry[] {
+    return [...this.entriesAt(list, this.positionsOf(list, keys)).values()];
+  }
+
+  /** By position, in the order of the text. */
+  entriesAt(list: string, positions: readonly number[]): Map<number, StoredEntry> {
+    return new Map(this.#at(list, positions).map(([position, body]) => [position, JSON.parse(body) as StoredEntry]));
+  }
+
+  positionsOf(list: string, keys: readonly string[]): number[] {
+    const sql = `SELECT l.position FROM json_each(?) AS asked
+      CROSS JOIN list_lines AS l INDEXED BY list_lines_by_key ON l.list = ? AND l.key = asked.value`;
+    return this.#connection.all<[number]>(sql, [idList(keys), list]).flat();
+  }
+
+  /** Positions of the lines that print a reference of the list. */
+  printing(list: string): number[] {
+    const sql = 'SELECT position FROM list_lines INDEXED BY list_lines_printing WHERE list = ? AND prints';
+    return this.#connection.all<[number]>(sql, [list]).flat();
+  }
+
+  /** False for a list that an earlier release stored, until its text is read again. */
+  hasItems(list: string): boolean {
+    const sql = 'SELECT item IS NOT NULL FROM list_lines WHERE list = ? LIMIT 1';
+    return this.#connection.get<[number]>(sql, [list])?.[0] === 1;
+  }
+
+  /** In the order of the text; only for a list that `hasItems`. */
+  lines(list: string, positions: readonly number[]): StoredLine[] {
+    return this.#at(list, positions).map(([position, body, told, item]) => {
+      const entry = JSON.parse(body) as StoredEntry;
+      return { position, entry, told: new Map(JSON.parse(told)), item: fromLineItem(entry, item!) };
+    });
   }
 
   write({ text, ...list }: ReadingList): void {
@@ -63,20 +133,24 @@ export class ListRows {
 
   /** @returns whether an entry is new or different */
   writeEntries(list: string, entries: readonly KeyedEntry[]): boolean {
-    const wanted = entries.map(({ entry }) => canonicalJson(entry));
-    const stored = this.entries(list).map((entry) => canonicalJson(entry));
-    const isSame = wanted.length === stored.length && wanted.every((body, at) => body === stored[at]);
+    const stored = this.#connection.all<[string]>('SELECT body FROM list_lines WHERE list = ? ORDER BY position', [
+      list,
+    ]);
     this.#removeEntries(list);
-    const insert = (into: string, values: string, rows: readonly (readonly (string | number)[])[]) =>
-      runForAll(this.#connection, (all) => `INSERT OR IGNORE INTO ${into} SELECT ${values} FROM ${all}`, rows);
-    const three = 'row.value ->> 0, row.value ->> 1, row.value ->> 2';
-    const lines = entries.map(({ told = [] }, at) => [list, at, wanted[at]!, JSON.stringify([...told])]);
-    const papers = entries.flatMap(({ entry }, at) => entry.papers.filter(isStorable).map((id) => [list, at, id]));
-    const keys = entries.flatMap((line, at) => line.keys.map((key) => [list, at, hashKey(key)]));
-    insert('list_lines (list, position, body, told)', `${three}, row.value ->> 3`, lines);
-    insert('line_papers (list, position, paper)', three, papers);
-    insert('line_keys (list, position, key)', three, keys);
-    return !isSame;
+    const written = this.#insert(list, new Map(entries.entries()));
+    return written.size !== stored.length || stored.some(([body], at) => body !== written.get(at));
+  }
+
+  /** @param lines by position @returns the positions of those whose entry differs */
+  replaceLines(list: string, lines: ReadonlyMap<number, KeyedEntry>): number[] {
+    const positions = [...lines.keys()];
+    const stored = this.#at(list, positions);
+    for (const table of lineTables) {
+      const sql = `DELETE FROM ${table} WHERE list = ? AND position IN (SELECT value FROM json_each(?))`;
+      this.#connection.run(sql, [list, JSON.stringify(positions)]);
+    }
+    const written = this.#insert(list, lines);
+    return stored.flatMap(([position, body]) => (body === written.get(position) ? [] : position));
   }
 
   /** What sources said about the links and names of its lines. */
@@ -107,14 +181,14 @@ export class ListRows {
     this.#connection.run('DELETE FROM list_decisions WHERE list = ?', [list]);
   }
 
-  /** Lists with a line that one of these forms may concern, or that means one of these papers. */
-  concerned(hashedKeys: Iterable<number>, papers: readonly string[]): string[] {
-    const rows = this.#connection.all<[string]>(
-      `SELECT DISTINCT k.list FROM json_each(?) AS asked CROSS JOIN line_keys AS k ON k.key = asked.value
-       UNION SELECT DISTINCT p.list FROM json_each(?) AS asked CROSS JOIN line_papers AS p ON p.paper = asked.value`,
+  /** By list, the positions of lines that one of these forms may concern, or that mean one of these papers. */
+  concerned(hashedKeys: Iterable<number>, papers: readonly string[]): Map<string, number[]> {
+    const rows = this.#connection.all<[string, number]>(
+      `SELECT k.list, k.position FROM json_each(?) AS asked CROSS JOIN line_keys AS k ON k.key = asked.value
+       UNION SELECT p.list, p.position FROM json_each(?) AS asked CROSS JOIN line_papers AS p ON p.paper = asked.value`,
       [JSON.stringify([...hashedKeys]), idList(papers)],
     );
-    return rows.map(([list]) => list);
+    return new Map([...groupBy(rows, ([list]) => list)].map(([list, own]) => [list, own.map(([, at]) => at)]));
   }
 
   /** Lines, of any list, that mean the paper. */
@@ -136,12 +210,45 @@ export class ListRows {
     this.#connection.run('INSERT OR REPLACE INTO list_decisions (list, json) VALUES (?, ?)', [list, json]);
   }
 
+  #at(list: string, positions: readonly number[]) {
+    return this.#connection.all<[position: number, body: string, told: string, item: string | null]>(
+      `SELECT position, body, told, item FROM list_lines
+         WHERE list = ? AND position IN (SELECT value FROM json_each(?)) ORDER BY position`,
+      [list, JSON.stringify(positions)],
+    );
+  }
+
+  /** @returns the bodies that were written, by position */
+  #insert(list: string, lines: ReadonlyMap<number, KeyedEntry>): Map<number, string> {
+    const all = [...lines];
+    const written = new Map(all.map(([at, { entry }]) => [at, canonicalJson(entry)]));
+    const insert = (into: string, rows: readonly (readonly SqlValue[])[]) => {
+      const values = into.split(',').map((_, at) => `row.value ->> ${at}`);
+      runForAll(this.#connection, (from) => `INSERT OR IGNORE INTO ${into} SELECT ${values} FROM ${from}`, rows);
+    };
+    insert(
+      'list_lines (list, position, key, prints, body, told, item)',
+      all.map(([at, { entry, prints = false, told = [], item }]) => [
+        ...[list, at, entry.key, Number(prints), written.get(at)!, JSON.stringify([...told])],
+        item === undefined ? null : toLineItem(item),
+      ]),
+    );
+    insert(
+      'line_papers (list, position, paper)',
+      all.flatMap(([at, { entry }]) => entry.papers.filter(isStorable).map((id) => [list, at, id])),
+    );
+    insert(
+      'line_keys (list, position, key)',
+      all.flatMap(([at, { keys }]) => keys.map((key) => [list, at, hashKey(key)])),
+    );
+    return written;
+  }
+
   #removeEntries(list: string): void {
-    for (const table of ['list_lines', 'line_papers', 'line_keys'])
-      this.#connection.run(`DELETE FROM ${table} WHERE list = ?`, [list]);
+    for (const table of lineTables) this.#connection.run(`DELETE FROM ${table} WHERE list = ?`, [list]);
   }
 }
 
 function toList([body, text]: ListRow): ReadingList {
-  return { ...(JSON.parse(body) as Omit<ReadingList, 'text'>), text };
+  return { ...(JSON.parse(body) as ListHead), text };
 }

@@ -23,7 +23,7 @@ const endings: Readonly<Record<string, string>> = {
 /** The origin of the list that was posted to version 0.1 under the same name, if there is one. */
 export function postedAsFile(
   given: GivenList,
-  known: readonly ReadingList[],
+  known: readonly Pick<ReadingList, 'origin'>[],
   home: string | undefined,
 ): string | undefined {
   if (home === undefined || !given.origin.startsWith('posted:') || given.adds === true) return undefined;

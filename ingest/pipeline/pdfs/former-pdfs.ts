@@ -6,6 +6,7 @@ import type { ReadingList } from '../../../graph/model/reading-list.ts';
 import type { Evidence, SourceRecord } from '../../evidence.ts';
 import { findDecisions } from '../../library/decisions/decisions-file.ts';
 import type { Library } from '../../library/library.ts';
+import type { ListHead } from '../../library/lists/list-rows.ts';
 import { someOf } from '../doctor/finding.ts';
 import type { ListText } from '../list-input.ts';
 import { pdfKeyPrefix } from './pdf-evidence.ts';
@@ -29,7 +30,7 @@ export async function withFormerPdfs<Request extends { readonly lists: readonly 
 }
 
 /** The library's lists, each folder that has moved under its new origin: it keeps its id and its title. */
-export function atNewOrigins(known: readonly ReadingList[], given: readonly ListText[]): ReadingList[] {
+export function atNewOrigins(known: readonly ListHead[], given: readonly ListText[]): ListHead[] {
   return known.map((list) => {
     const moved = given.find(({ pdfs }) => pdfs?.movedFrom === list.origin);
     return moved === undefined || known.some(({ origin }) => origin === moved.origin)

@@ -3,10 +3,11 @@ import { nextTurn } from '../../../graph/engine/memory/next-turn.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { parseIdentifier } from '../../../graph/model/identifiers.ts';
-import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
+import type { StoredEntry } from '../../../graph/model/reading-list.ts';
 import { scholarlyKinds } from '../../../graph/model/reading-list.ts';
 import type { CountedPaper, GraphStore } from '../../../graph/store/graph-store.ts';
-import type { StoredList } from '../../library/lists/list-rows.ts';
+import type { Library } from '../../library/library.ts';
+import type { ListHead } from '../../library/lists/list-rows.ts';
 import type { Stores } from '../../library/stores.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import { similarityFloor } from '../../works/compare.ts';
@@ -56,16 +57,27 @@ export async function reviewEntries(
   listId: string,
   filter: ReviewFilter = {},
   signal?: AbortSignal,
-): Promise<{ readonly list: ReadingList; readonly entries: readonly ReviewEntry[] }> {
-  const contents = library.lists.find(listId);
-  if (contents === undefined) throw new StemmaError('not-found', `There is no reading list "${listId}".`);
-  const items = itemsOfStored(contents.list);
+): Promise<{ readonly list: ListHead; readonly entries: readonly ReviewEntry[] }> {
+  const list = library.lists.head(listId);
+  if (list === undefined) throw new StemmaError('not-found', `There is no reading list "${listId}".`);
+  const shown = chosen(library.lists.entries(listId), filter);
+  const items = itemsOf(library, listId, shown);
   const entries: ReviewEntry[] = [];
-  for (const entry of chosen(contents, filter)) {
+  for (const entry of shown) {
     await nextTurn(signal);
     entries.push({ entry, candidates: await candidatesOf(graph, entry, items.get(entry.key)) });
   }
-  return { list: contents.list, entries };
+  return { list, entries };
+}
+
+/** By key. */
+function itemsOf({ lists }: Library, id: string, entries: readonly StoredEntry[]): ReadonlyMap<string, ReadItem> {
+  if (entries.length > 0 && !lists.hasItems(id)) return itemsOfStored(lists.some([id])[0]!);
+  const positions = lists.positionsOf(
+    id,
+    entries.map(({ key }) => key),
+  );
+  return new Map(lists.lines(id, positions).map(({ item }) => [item.key, item]));
 }
 
 /** Candidates that a person looks for by words. */
@@ -78,7 +90,7 @@ export async function searchCandidates(store: GraphStore, words: string): Promis
     .slice(0, candidatesShown);
 }
 
-function chosen({ entries }: StoredList, { all = false, words }: ReviewFilter): readonly StoredEntry[] {
+function chosen(entries: readonly StoredEntry[], { all = false, words }: ReviewFilter): readonly StoredEntry[] {
   if (words !== undefined) {
     const wanted = fold(words);
     const line = /^\d+$/.test(words) ? Number(words) : null;

@@ -11,18 +11,20 @@ import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
 import { keepDecisions, parseListDecisions, storedDecisions } from '../list-decisions.ts';
+import type { LookedUpEntry } from '../look-up-again.ts';
 import { paperOf } from '../resolve-lists.ts';
+import type { OnSlow } from '../stored-lines.ts';
 import { updateLibrary } from '../update-library.ts';
 
-export interface ChangedEntry {
-  readonly before: StoredEntry;
-  readonly after: StoredEntry;
-}
+export type ChangedEntry = LookedUpEntry;
+
+class SlowChange extends Error {}
 
 /**
  * Reads decisions and list, and stores what follows, in one transaction.
  * @param readFile gives the decisions file as it is by then
- * @param patience how long to wait for another writer, in milliseconds
+ * @param options.patience how long to wait for another writer, in milliseconds
+ * @param options.onlyQuick stores nothing if a large list would have to be read or looked up
  * @returns the entries that changed, or null when nothing was stored and an ingest is needed
  * @throws StemmaError `store-busy`; `bad-input` when the file cannot be read
  */
@@ -30,17 +32,27 @@ export async function settle(
   stores: Stores,
   listId: string,
   readFile: () => Promise<DecisionsAt>,
-  patience?: number,
+  { patience, onlyQuick = false }: { readonly patience?: number; readonly onlyQuick?: boolean } = {},
 ): Promise<readonly ChangedEntry[] | null> {
-  const work = async (library: Library) => settleNow(library, listId, await readFile());
-  const changed = await stores.library.transaction(work, patience);
+  const onSlow = () => {
+    if (onlyQuick) throw new SlowChange();
+  };
+  const work = async (library: Library) => settleNow(library, listId, await readFile(), onSlow);
+  const changed = await stores.library.transaction(work, patience).catch((error: unknown) => {
+    if (error instanceof SlowChange) return null;
+    throw error;
+  });
   if (changed !== null) await followIfThere(stores);
   return changed;
 }
 
-async function settleNow(library: Library, listId: string, file: DecisionsAt): Promise<readonly ChangedEntry[] | null> {
-  const stored = library.lists.find(listId);
-  if (stored === undefined || file.json === null) return null;
+async function settleNow(
+  library: Library,
+  listId: string,
+  file: DecisionsAt,
+  onSlow: OnSlow,
+): Promise<readonly ChangedEntry[] | null> {
+  if (library.lists.head(listId) === undefined || file.json === null) return null;
   const former = storedDecisions(library);
   const now = parseDecisions(file.json, file.path);
   const before = parseDecisions(former.get(listId)?.json ?? noDecisions, `decisions of list ${listId}`);
@@ -48,20 +60,17 @@ async function settleNow(library: Library, listId: string, file: DecisionsAt): P
   const named = [...now.entries.values()].flatMap(({ papers = [] }) => papers);
   if (named.some((id) => paperOf(library, id) === undefined)) return null;
   const decisions = new Map([...former, [listId, file] as const]);
-  await updateLibrary(library, {
+  const { entries } = await updateLibrary(library, {
     evidence: { records: [], references: [] },
-    decided: [stored.list],
+    decided: { list: listId, before },
+    onSlow,
     decisions: parseListDecisions(decisions),
     formerly: checkDecided(parseListDecisions(former)).decided,
     sources: [],
     searched: new Map(),
   });
   keepDecisions(library, decisions);
-  const after = new Map(library.lists.entries(listId).map((entry) => [entry.key, entry]));
-  return stored.entries.flatMap((entry) => {
-    const changed = after.get(entry.key);
-    return changed === undefined || isSameOutcome(entry, changed) ? [] : [{ before: entry, after: changed }];
-  });
+  return entries.filter((entry) => !isSameOutcome(entry.before, entry.after));
 }
 
 function isSameOutcome(a: StoredEntry, b: StoredEntry): boolean {

@@ -62,7 +62,7 @@ export function noteTopics(library: Library, topics: readonly GivenTopic[]): voi
 
 /** Identifiers of the papers of all topics whose list is still there. */
 export function papersOfTopics(library: Library): string[] {
-  const origins = new Set(library.lists.all().map(({ origin }) => origin));
+  const origins = new Set(library.lists.heads().map(({ origin }) => origin));
   const jobs = library.jobs(jobKind).filter(({ id }) => origins.has(id));
   return jobs.flatMap(({ detail }) => (JSON.parse(detail) as { papers: string[] }).papers);
 }

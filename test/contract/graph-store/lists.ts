@@ -75,6 +75,32 @@ export function listContract(use: Current): void {
     expect((await store.lists()).map((list) => list.entries)).toEqual([1, 1]);
   });
 
+  it('replaces single lines, with their papers and the counts of their list', async () => {
+    const { store } = use();
+    await store.apply({ papers, lists: [systems, algorithms] });
+    const none = { ...systems.entries[0]!, status: 'not-a-paper', confidence: null, papers: [] } as const;
+    const found = { ...systems.entries[3]!, status: 'matched', decidedBy: 'person', papers: ['dynamo'] } as const;
+    await store.apply({
+      lines: [
+        { list: 'systems', position: 0, line: none },
+        { list: 'systems', position: 3, line: found },
+        { list: 'systems', position: 9, line: found },
+        { list: 'nothing', position: 0, line: found },
+      ],
+    });
+    expect(await store.list('systems')).toEqual({ ...systems, entries: systems.entries.with(0, none).with(3, found) });
+    expect(await store.list('algorithms')).toEqual(algorithms);
+    expect((await store.lists())[1]).toMatchObject({
+      entries: 5,
+      scholarly: 3,
+      matched: 2,
+      ambiguous: 0,
+      notAPaper: 2,
+    });
+    expect(await store.entriesFor('dynamo')).toEqual([{ list: 'systems', entry: found }]);
+    expect((await store.entriesFor('paxos')).map(({ entry }) => entry.order)).toEqual([1, 2]);
+  });
+
   it('sees the change of a single word in an entry or the list', async () => {
     const { store } = use();
     await store.apply({ papers, lists: [systems] });

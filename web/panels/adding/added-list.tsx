@@ -10,6 +10,7 @@ import {
   movableOf,
   notLookedUp,
   ownLines,
+  storingWords,
 } from '../../state/added-lines.ts';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -60,7 +61,9 @@ function Running({ list: { given, job }, adding }: Props) {
   const found = lines.filter(({ paper }) => paper !== null).length;
   const share = job === null ? 0 : doneShare(job);
   const said =
-    job?.status === 'running' ? (lines.length === 0 ? 'Reading …' : `${found} of ${lines.length} found`) : 'Waiting …';
+    job?.status === 'running'
+      ? (storingWords(job) ?? (lines.length === 0 ? 'Reading …' : `${found} of ${lines.length} found`))
+      : 'Waiting …';
   return (
     <div class="added-progress">
       <progress value={share} max={1} aria-label={`Adding ${given.name}`} />

@@ -178,7 +178,7 @@ describe('ingesting again', () => {
     expect(changes!.papers.length).toBeLessThan(5);
     const spaced = text.replace('# Consensus', '# Consensus\n\n');
     const again = await since(() => ingest(stores, { ...reading, lists: [{ ...list, text: spaced }] }));
-    expect(again.changes).toEqual({ moves: [], papers: [], lists: ['consensus'] });
+    expect(again.changes).toEqual({ moves: [], papers: [], lists: ['consensus'], lines: [] });
   });
 
   it('a list keeps its id and decisions when another of the same title is added', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Candidate, RunningJob } from '../../../../web/api/adding-client.ts';
 import type { Entry } from '../../../../web/api/client.ts';
 import { givenList, needsName, proposedName } from '../../../../web/panels/adding/given-lists.ts';
-import { type AddedList, doneShare, groupsOf, notLookedUp } from '../../../../web/state/added-lines.ts';
+import { type AddedList, doneShare, groupsOf, notLookedUp, storingWords } from '../../../../web/state/added-lines.ts';
 
 const entry = (key: string, fields: object) =>
   ({ key, text: key, line: 1, kind: 'paper', ...fields }) as unknown as Entry;
@@ -107,4 +107,12 @@ describe('what a person pasted', () => {
     expect(proposedName('text\n# Consensus papers #\n## More', now)).toBe('Consensus papers');
     expect(proposedName('One\nTwo', now)).toBe('Added on December 17, 09:05');
   });
+});
+
+it('tells the records and the time left of a large merge only', () => {
+  const merge = { stage: 'merge', done: 1000, total: 2500, secondsLeft: 130 } as const;
+  expect(storingWords({ progress: [merge] })).toBe('1,000 of 2,500 records merged, 2 min left');
+  const store = { stage: 'store', done: 1, total: 9, secondsLeft: 7.2 } as const;
+  expect(storingWords({ progress: [merge, store] })).toBe('Storing the graph, 8 s left');
+  expect(storingWords({ progress: [{ ...merge, done: 0, total: 12 }] })).toBeNull();
 });
