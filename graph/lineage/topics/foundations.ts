@@ -39,13 +39,17 @@ export function topicWorks(graph: CitationGraph, facts: PaperFacts, topic: Topic
 }
 
 function rankWorks(graph: CitationGraph, facts: PaperFacts, topic: Topic): TopicWork[] {
-  const excess = new Map(citedBeyondChance(graph, facts, topic));
+  const background = backgroundOf(graph, topic);
+  const excess = new Map(citedBeyondChance(graph, facts, topic, background));
   const papers = [...new Set([...excess.keys(), ...topic.members.keys()])];
   const counts = withSums(graph, (sums) => {
     for (const member of topic.members.keys()) sums.addRow(graph.referenceOffsets, graph.referenceTargets, member, 1);
     return papers.map((paper) => sums.weights[paper]!);
   });
-  const shares = papers.map((paper, at) => counts[at]! / (timesCited(graph, paper) + 2));
+  // Without a background, only the world's citations tell a general method from the topic's own work.
+  const elsewhere = (paper: number): number =>
+    (1 - background) * Math.max(0, facts.worldwide[paper]! - timesCited(graph, paper));
+  const shares = papers.map((paper, at) => counts[at]! / (timesCited(graph, paper) + elsewhere(paper) + 2));
   const highShare = Math.max(Number.MIN_VALUE, ...shares.slice(0, leading));
   return papers
     .map((paper, at) => {
@@ -57,15 +61,34 @@ function rankWorks(graph: CitationGraph, facts: PaperFacts, topic: Topic): Topic
     .sort((a, b) => b.standing - a.standing || a.paper - b.paper);
 }
 
-function citedBeyondChance(graph: CitationGraph, facts: PaperFacts, { members, breadth }: Topic): PaperWeight[] {
+/**
+ * From 0 to 1: how far the collection has other papers for the topic to stand out from. It has none if the topic is all of it,
+ * alone or with what it cites, as when it was fetched.
+ */
+function backgroundOf(graph: CitationGraph, { members, breadth }: Topic): number {
+  const reached = withSums(graph, (sums) => {
+    for (const member of members.keys()) {
+      sums.add(member, 1);
+      sums.addRow(graph.referenceOffsets, graph.referenceTargets, member, 1);
+    }
+    return sums.papers.filter((paper) => referenceCount(graph, paper) > 0).length;
+  });
+  return Math.min(1, 2 * (1 - Math.max(breadth, reached / countCiting(graph))));
+}
+
+function citedBeyondChance(
+  graph: CitationGraph,
+  facts: PaperFacts,
+  { members }: Topic,
+  background: number,
+): PaperWeight[] {
   return withSums(graph, (votes) => {
     let voters = 0;
     for (const [member, weight] of members) {
       if (referenceCount(graph, member) > 0) voters += weight;
       for (const cited of referencesOf(graph, member)) votes.add(cited, weight * emphasis(facts, member, cited));
     }
-    // A topic that is most of the collection has no background to stand out from.
-    const chance = (Math.min(1, 2 * (1 - breadth)) * voters) / countCiting(graph);
+    const chance = (background * voters) / countCiting(graph);
     const { weights } = votes;
     for (const paper of votes.papers) {
       weights[paper] = isWork(facts, paper) ? Math.max(0, weights[paper]! - chance * timesCited(graph, paper)) : 0;

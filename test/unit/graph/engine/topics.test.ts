@@ -109,3 +109,24 @@ it.each([
       expect(await engine.understand(sayQuestion(question), { thisYear: 2026 })).toMatchObject({ question });
   },
 );
+
+it('ranks first what nearly all cite, where the graph is only a topic and its references', async () => {
+  const ids = (prefix, length) => Array.from({ length }, (_, at) => `${prefix}${at}`);
+  const [hits, methods] = [ids('hit', 20), ids('method', 40)];
+  const papers = [
+    ...hits.map((id, at) => storedPaper({ id, title: `Apparent survival of species ${at}`, year: 2010 })),
+    ...methods.map((id) => storedPaper({ id, title: id, year: 1990 })),
+    ...['classic', 'niche'].map((id) => storedPaper({ id, title: id, year: 1965 })),
+  ];
+  const citations = [
+    ...[...hits, ...methods].map((citing) => ({ citing, cited: 'classic' })),
+    ...methods.map((cited, at) => ({ citing: hits[at % hits.length], cited })),
+    ...hits.slice(0, 4).map((citing) => ({ citing, cited: 'niche' })),
+  ].map((citation) => ({ ...citation, sources: ['test'] }));
+  const engine = openEngine({ store: await storeWith({ papers, citations }) });
+  const { prerequisites } = await engine.prerequisites({
+    of: (await engine.subjects('apparent survival'))[0],
+    limit: 1,
+  });
+  expect(prerequisites.map(({ paper }) => paper.id)).toEqual(['classic']);
+});
