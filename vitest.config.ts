@@ -1,16 +1,20 @@
 import { defineConfig } from 'vitest/config';
 
-/** Tests that need real data or other programs, start or kill many processes, let hosts fail in every way, or run whole tutorials. */
+/** Tests that start processes, need real data or other programs, let hosts fail, or compare long histories with a model. */
 const slow = [
-  'test/{corpus,docs,tools}/**/*.test.ts',
-  'test/api/made-up-requests.test.ts',
-  'test/unit/ingest/pipeline/import/parquet.test.ts',
-  'test/cli/{backup,backup-workspaces,nothing-lost,own-files,bad-input,bibliographies,check,commands,grow,kill*,lists,review,two-processes}.test.ts',
+  'test/{cli,corpus,docs,released,tools}/**/*.test.ts',
+  'test/api/{docs,made-up-requests}.test.ts',
   'test/unit/borders.test.ts',
-  'test/unit/graph/export/{other-tools,whole-*}.test.ts',
+  'test/unit/{github,data/build}/*.test.ts',
+  'test/unit/graph/engine/hepth.test.ts',
+  'test/unit/graph/export/{other-tools,selections,whole-*}.test.ts',
+  'test/unit/graph/store/crash.test.ts',
+  'test/unit/ingest/library/**/{evidence,key}-rows.test.ts',
+  'test/unit/ingest/pipeline/{follow-library,interrupted,orders,topic}.test.ts',
+  'test/unit/ingest/pipeline/import/parquet.test.ts',
+  'test/unit/ingest/pipeline/online/{faults,online,trouble,plain-titles}.test.ts',
   'test/unit/ingest/read/{hostile,real-*}.test.ts',
-  'test/unit/ingest/pipeline/{topic,interrupted}.test.ts',
-  'test/unit/ingest/pipeline/online/{faults,trouble,plain-titles}.test.ts',
+  'test/unit/ingest/works/merge-changes.test.ts',
 ];
 
 const shared = {
