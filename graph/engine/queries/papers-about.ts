@@ -1,8 +1,9 @@
 /** Narrows a tree or a lineage by words: which of its papers are about them, and which systems. */
 import type { Lineage, LineageQuery } from '../../answers/lineage.ts';
 import { findName, papersOfName } from '../../lineage/facts/name-index.ts';
-import { distinctWords, papersWithWords } from '../../lineage/facts/title-words.ts';
+import { distinctWords } from '../../lineage/facts/title-words.ts';
 import type { Traversal } from '../../lineage/paths/traversal.ts';
+import { papersWithAllWords } from '../../lineage/topics/match-words.ts';
 import type { System } from '../../model/system.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -20,7 +21,7 @@ export interface About {
 }
 
 /**
- * A paper is about the words if its texts have them all, if they are its topic or author, or if it describes such a system.
+ * A paper is about the words if its title, keywords and abstract have them all, if they are its topic or author, or if it describes such a system.
  * Returns null for a question without words.
  */
 export async function papersAbout(
@@ -41,7 +42,7 @@ export async function papersAbout(
     ...systems.flatMap(({ paper }) => paper ?? []),
   ];
   const papers = new Set([
-    ...papersWithWords(facts.contents, words),
+    ...papersWithAllWords(facts.texts, words),
     ...findName(facts.topics, words).flatMap((topic) => [...papersOfName(facts.topics, topic)]),
     ...ids.flatMap((id) => loaded.graph.ids.numberOf(id) ?? []),
   ]);

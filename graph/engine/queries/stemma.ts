@@ -88,6 +88,7 @@ export async function stemmaOf(
     themes: await treeThemes(store, loaded, facts, {
       whole,
       worth,
+      relevance,
       papers,
       shown: new Set(tree.map(({ paper }) => paper)),
     }),

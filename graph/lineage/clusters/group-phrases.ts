@@ -1,210 +1,170 @@
 /**
- * Finds the phrases by which the titles and keywords of one group of papers differ from those of the others.
+ * Chooses the phrases that tell one group of papers from the others.
  *
- * A phrase scores by how much more often its group has it than the others, as in class-based TF-IDF (Grootendorst, "BERTopic",
- * 2022). It also earns a part of what its words score, so that "Sobolev inequalities" beats "inequalities" in a group about
- * many kinds of them. Further phrases are chosen for the papers that the first does not cover.
+ * A phrase scores by how much more of its group it fits than of the other groups and of the whole field, as in class-based TF-IDF
+ * (Grootendorst, "BERTopic", 2022). Further phrases are chosen for the papers that the first does not fit.
  */
-import { isVague, phrasesOf, stemsOf } from './text-phrases.ts';
+import { type CandidatePhrase, candidatePhrases, type PaperText } from './phrase-candidates.ts';
+import { isVague } from './text-phrases.ts';
 
-export interface PaperText {
-  readonly title: string;
-  readonly keywords?: readonly string[];
-  /** What the paper counts in its group; 1 by default. */
-  readonly weight?: number;
+/** How well some phrases fit the members of the groups. */
+export interface PhraseFits {
+  /** What each member counts in its group, by group. */
+  readonly weights: readonly (readonly number[])[];
+  /** In the order of the phrases. */
+  readonly phrases: readonly PhraseFit[];
+}
+
+export interface PhraseFit {
+  /** From 0 to 1, by group and member. */
+  readonly members: readonly ArrayLike<number>[];
+  /** The mean fit of all papers of the field. */
+  readonly inField: number;
+  /** About 1 for a phrase that people use; less for a chance sequence of words. */
+  readonly usage: number;
 }
 
 export interface PhraseOptions {
   /** Phrases for each group at most. */
   readonly limit: number;
-  /** How many titles of the whole field have the words of a phrase. Without it, only the given texts show that people use a phrase. */
-  readonly usage?: (phrase: string) => number;
+  /** The share of the field that is in none of the groups. The larger it is, the less a phrase of the whole field says. */
+  readonly outside?: number;
+  /** Measures phrases on more than the given texts. */
+  readonly measure?: (phrases: readonly string[]) => PhraseFits;
 }
 
-interface Term {
-  readonly stems: readonly string[];
-  readonly spellings: Map<string, number>;
-  /** The texts that have it, by group. */
-  readonly texts: Map<number, PaperText[]>;
-  /** Occurrences: all, those that end a noun phrase, those that are a whole keyword, and by the content word before. */
-  total: number;
-  last: number;
-  keyword: number;
-  readonly before: Map<string, number>;
+export interface GroupPhrases {
+  /** Best first, in lower case except for acronyms. No two groups share one. */
+  readonly phrases: readonly string[];
+  /** How well the best of them fits each member. */
+  readonly fits: readonly number[];
+  /** The weighted mean of `fits`. */
+  readonly coverage: number;
 }
 
-interface Candidate {
-  readonly term: Term;
+interface Offer {
+  readonly phrase: CandidatePhrase;
   readonly group: number;
+  readonly fits: ArrayLike<number>;
+  readonly coverage: number;
   readonly score: number;
 }
 
-/** What a single word counts beside a phrase; acronyms and keywords are names by themselves. */
-const singleWord = { plain: 0.4, name: 0.7 } as const;
-const keywordBonus = 1.2;
-/** The part of its words' score that a phrase earns. */
-const wordCredit = 0.35;
-/** A spelling counts little in capitals, and before a noun, where it is hyphenated and singular. */
-const weakVote = 0.1;
-const minLast = 0.25;
-/** A term of which this share follows one word is a piece of a longer one: "Trade Center responders". */
-const mostlyWithin = 0.7;
-/** A phrase must be this many times as frequent in its group as outside. */
+/** A phrase must fit its group this many times as well as other papers. */
 const minLift = 1.5;
-/** What is left of the score of a phrase that one title alone has, and that few other titles of the field have. */
-const rare = { inGroup: 0.5, inField: 0.3, minUsage: 3 } as const;
-/** A further phrase needs this part of the first one's score. None is added once this share of the papers is covered. */
-const further = { minScore: 0.45, covered: 0.6 } as const;
-/** The best candidates of each group that are looked up in the field. */
-const shortlist = 25;
+/** A phrase that fits the whole field this well counts half as the name of a small part of it. */
+const commonInField = 0.1;
+/** What is left of the score of a phrase that only one title of its group has. */
+const inOneText = 0.5;
+/** A phrase earns this part of what its best word scores: "Sobolev inequalities" beats "inequalities". */
+const wordCredit = 0.25;
+/** A further phrase needs this part of the first one's score, and to add this much coverage. None is added above `enough`. */
+const further = { minScore: 0.4, minGain: 0.07, enough: 0.55 } as const;
 
-/** Returns the phrases of each group, best first, in lower case except for acronyms. No two groups share one. */
-export function groupPhrases(groups: readonly (readonly PaperText[])[], { limit, usage }: PhraseOptions): string[][] {
-  const candidates = candidatesOf(groups, usage);
-  const chosen = groups.map((): Candidate[] => []);
-  const given = new Set<Term>();
-  for (let round = 0; round < limit; round++) {
-    const offers = candidates.flatMap((each) => {
-      const own = chosen[each.group]!;
-      if (own.length < round) return [];
-      const score = round === 0 ? each.score : furtherScore(each, own, groups[each.group]!);
-      return score > 0 ? { ...each, score } : [];
+export function groupPhrases(groups: readonly (readonly PaperText[])[], options: PhraseOptions): GroupPhrases[] {
+  const candidates = candidatePhrases(groups);
+  const measured = options.measure?.(candidates.map(({ spelling }) => spelling)) ?? fitsInTexts(groups, candidates);
+  const offers = offersOf(candidates, measured, options.outside ?? 0);
+  const chosen = groups.map((): Offer[] => []);
+  const fitsOf = (group: number): number[] =>
+    measured.weights[group]!.map((_, at) => Math.max(0, ...chosen[group]!.map(({ fits }) => fits[at]!)));
+  const given = new Set<CandidatePhrase>();
+  for (let round = 0; round < options.limit; round++) {
+    const covered = groups.map((_, group) => fitsOf(group));
+    const open = offers.flatMap((offer) => {
+      const { group } = offer;
+      if (chosen[group]!.length < round) return [];
+      const score =
+        round === 0 ? offer.score : furtherScore(offer, chosen[group]!, covered[group]!, measured.weights[group]!);
+      return score > 0 ? { ...offer, score } : [];
     });
-    for (const offer of offers.sort(byScore)) {
-      if (given.has(offer.term) || chosen[offer.group]!.length > round) continue;
+    for (const offer of open.sort(byScore)) {
+      if (given.has(offer.phrase) || chosen[offer.group]!.length > round) continue;
       chosen[offer.group]!.push(offer);
-      given.add(offer.term);
+      given.add(offer.phrase);
     }
   }
-  return chosen.map((own) => own.map(({ term }) => usualSpelling(term)));
+  return chosen.map((own, group) => ({
+    phrases: own.map(({ phrase }) => phrase.spelling),
+    fits: fitsOf(group),
+    coverage: mean(fitsOf(group), measured.weights[group]!),
+  }));
 }
 
-/** Scores a phrase by the papers that the chosen ones leave uncovered; 0 if it adds too little. */
-function furtherScore({ term, group, score }: Candidate, own: readonly Candidate[], all: readonly PaperText[]): number {
-  const texts = term.texts.get(group)!;
-  const repeats = own.some((better) => better.term.stems.some((word) => !isVague(word) && term.stems.includes(word)));
-  if (texts.length < 2 || repeats) return 0;
-  const covered = new Set(own.flatMap((better) => better.term.texts.get(group)!));
-  if (weightOf([...covered]) >= further.covered * weightOf(all)) return 0;
-  const left = (score * weightOf(texts.filter((text) => !covered.has(text)))) / weightOf(texts);
-  return left >= further.minScore * own[0]!.score ? left : 0;
-}
-
-function candidatesOf(groups: readonly (readonly PaperText[])[], usage: PhraseOptions['usage']): Candidate[] {
-  const { terms, words } = countTerms(groups);
-  const sizes = groups.map(weightOf);
+function offersOf(candidates: readonly CandidatePhrase[], { weights, phrases }: PhraseFits, outside: number): Offer[] {
+  const sizes = weights.map((own) => own.reduce((sum, weight) => sum + weight, 0));
   const all = sizes.reduce((sum, size) => sum + size, 0);
-  /** How much more often the group has it than the others, discounted by how often they do. */
-  const excess = (texts: Term['texts'], group: number): number => {
-    let outside = 0;
-    for (const [other, own] of texts) if (other !== group) outside += weightOf(own);
-    const [here, elsewhere] = [
-      weightOf(texts.get(group) ?? []) / sizes[group]!,
-      outside && outside / (all - sizes[group]!),
-    ];
-    return here < minLift * elsewhere ? 0 : (here - elsewhere) ** 2 / here;
-  };
-  const ofWords = groups.map(() => new Map<string, number>());
-  const wordExcess = (word: string, group: number): number => {
-    const known = ofWords[group]!;
-    if (!known.has(word)) known.set(word, isVague(word) ? 0 : excess(words.get(word)!, group));
-    return known.get(word)!;
-  };
-  const scored = groups.map((): Candidate[] => []);
-  for (const term of terms) {
-    const shape = shapeOf(term);
-    for (const [group, texts] of shape === 0 ? [] : term.texts) {
-      const own = excess(term.texts, group);
-      if (own === 0) continue;
-      const ofItsWords = term.stems.reduce((sum, word) => sum + wordExcess(word, group), 0) / term.stems.length;
-      const credit = Math.min(wordCredit * ofItsWords, 2 * own);
-      scored[group]!.push({ term, group, score: shape * (own + credit) * (texts.length > 1 ? 1 : rare.inGroup) });
-    }
-  }
-  const isUsed = (term: Term): boolean =>
-    term.keyword > 0 || term.total >= rare.minUsage || (usage?.(usualSpelling(term)) ?? 0) >= rare.minUsage;
-  return scored.flatMap((own) =>
-    own
-      .sort(byScore)
-      .slice(0, shortlist)
-      .map((each) => (isUsed(each.term) ? each : { ...each, score: each.score * rare.inField })),
-  );
-}
-
-/**
- * How well a term serves as a name. Returns 0 for fragments: terms that mostly follow one word, and terms that seldom end a noun
- * phrase ("mental", "regularly interspaced").
- */
-function shapeOf(term: Term): number {
-  const { stems, last, total, keyword, before } = term;
-  if (stems.every(isVague)) return 0;
-  if (last < minLast * total || Math.max(0, ...before.values()) >= mostlyWithin * total) return 0;
-  const spelling = usualSpelling(term);
-  if (
-    /(?:[^e]ed|ly|ous|less|\p{L}{3}[^i][ai]ble)$/u.test(spelling) &&
-    !/(?:family|assembly|anomaly|supply|poly)$/.test(spelling)
-  )
-    return 0;
-  const isKeyword = keyword >= Math.min(2, total);
-  if (stems.length === 1) return isKeyword || /\p{Lu}/u.test(spelling) ? singleWord.name : singleWord.plain;
-  return isKeyword ? keywordBonus : 1;
-}
-
-/** Counts each term, and each single word, once for a paper. */
-function countTerms(groups: readonly (readonly PaperText[])[]): { terms: Term[]; words: Map<string, Term['texts']> } {
-  const terms = new Map<string, Term>();
-  const words = new Map<string, Term['texts']>();
-  const add = (texts: Term['texts'], group: number, text: PaperText): void => {
-    const own = texts.get(group);
-    if (own === undefined) texts.set(group, [text]);
-    else if (own.at(-1) !== text) own.push(text);
-  };
-  const termOf = (spelling: string): Term => {
-    const stems = stemsOf(spelling);
-    const key = stems.join(' ');
-    if (!terms.has(key)) {
-      terms.set(key, {
-        stems,
-        spellings: new Map(),
-        texts: new Map(),
-        before: new Map(),
-        total: 0,
-        last: 0,
-        keyword: 0,
-      });
-    }
-    return terms.get(key)!;
-  };
-  groups.forEach((texts, group) => {
-    for (const text of texts) {
-      [text.title, ...(text.keywords ?? [])].forEach((piece, place) => {
-        for (const { spelling, isLast, before } of phrasesOf(piece)) {
-          const term = termOf(spelling);
-          add(term.texts, group, text);
-          for (const word of term.stems) add(words.get(word) ?? words.set(word, new Map()).get(word)!, group, text);
-          term.spellings.set(
-            spelling,
-            (term.spellings.get(spelling) ?? 0) + (isLast && /\p{Ll}/u.test(piece) ? 1 : weakVote),
-          );
-          term.total++;
-          if (isLast) term.last++;
-          if (place > 0 && spelling.length === piece.length) term.keyword++;
-          if (before !== undefined) term.before.set(before, (term.before.get(before) ?? 0) + 1);
-        }
-      });
-    }
+  const offers = candidates.flatMap((phrase, at) => {
+    const { members, inField, usage } = phrases[at]!;
+    const quality = (phrase.shape * usage) / (1 + (outside * inField) / commonInField);
+    const coverages = members.map((fits, group) => mean(fits, weights[group]!));
+    const total = coverages.reduce((sum, coverage, group) => sum + coverage * sizes[group]!, 0);
+    return coverages.flatMap((coverage, group) => {
+      const elsewhere = all === sizes[group] ? 0 : (total - coverage * sizes[group]!) / (all - sizes[group]!);
+      const usual = Math.max(elsewhere, inField);
+      if (!phrase.texts.has(group) || coverage <= minLift * usual) return [];
+      const excess = (coverage - usual) ** 2 / coverage;
+      return {
+        phrase,
+        group,
+        fits: members[group]!,
+        coverage,
+        excess,
+        quality: phrase.texts.get(group)!.length > 1 ? quality : inOneText * quality,
+      };
+    });
   });
-  return { terms: [...terms.values()], words };
+  const words = offers.filter(({ phrase }) => phrase.stems.length === 1);
+  const ofWord = new Map(words.map(({ phrase, group, excess }) => [`${group} ${phrase.stems[0]}`, excess]));
+  return offers.map(({ excess, quality, ...offer }) => {
+    const { stems } = offer.phrase;
+    const best = stems.length === 1 ? 0 : Math.max(...stems.map((word) => ofWord.get(`${offer.group} ${word}`) ?? 0));
+    return { ...offer, score: quality * (excess + Math.min(wordCredit * best, excess / 2)) };
+  });
 }
 
-function weightOf(texts: readonly PaperText[]): number {
-  return texts.reduce((sum, { weight = 1 }) => sum + weight, 0);
+/** Scores a phrase by the papers that the chosen ones do not fit; 0 if it adds too little. */
+function furtherScore(
+  offer: Offer,
+  own: readonly Offer[],
+  covered: readonly number[],
+  weights: readonly number[],
+): number {
+  const { phrase, group, fits, coverage, score } = offer;
+  // Two kinds of one thing may share their last word: "Sobolev inequalities" and "isoperimetric inequalities".
+  const repeats = own.some(({ phrase: { stems } }) => {
+    const isSibling = stems.length > 1 && phrase.stems.length > 1 && stems.at(-1) === phrase.stems.at(-1);
+    return stems.slice(0, isSibling ? -1 : undefined).some((word) => !isVague(word) && phrase.stems.includes(word));
+  });
+  if (repeats || phrase.texts.get(group)!.length < 2 || mean(covered, weights) >= further.enough) return 0;
+  const gain = mean(
+    covered.map((fit, at) => Math.max(0, fits[at]! - fit)),
+    weights,
+  );
+  const left = (score * gain) / coverage;
+  return gain >= further.minGain && left >= further.minScore * own[0]!.score ? left : 0;
 }
 
-function byScore(a: Candidate, b: Candidate): number {
-  return b.score - a.score || a.group - b.group || (a.term.stems.join() < b.term.stems.join() ? -1 : 1);
+function fitsInTexts(groups: readonly (readonly PaperText[])[], candidates: readonly CandidatePhrase[]): PhraseFits {
+  return {
+    weights: groups.map((texts) => texts.map(({ weight = 1 }) => weight)),
+    phrases: candidates.map(({ texts }) => ({
+      members: groups.map((all, group) => all.map((text) => (texts.get(group)?.includes(text) ? 1 : 0))),
+      inField: 0,
+      usage: 1,
+    })),
+  };
 }
 
-function usualSpelling({ spellings }: Term): string {
-  return [...spellings].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1))[0]![0];
+function mean(values: ArrayLike<number>, weights: readonly number[]): number {
+  let [sum, total] = [0, 0];
+  for (let at = 0; at < weights.length; at++) {
+    sum += values[at]! * weights[at]!;
+    total += weights[at]!;
+  }
+  return total === 0 ? 0 : sum / total;
+}
+
+function byScore(a: Offer, b: Offer): number {
+  return b.score - a.score || a.group - b.group || (a.phrase.spelling < b.phrase.spelling ? -1 : 1);
 }

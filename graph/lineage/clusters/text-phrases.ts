@@ -17,15 +17,16 @@ const vagueWords = new Set(
   `analysis application approximation assessment association change class data design development distance effect equation estimate
   estimation evidence example existence factor field framework function functional future general high impact implication influence large level
   method model modeling modelling multiple number pattern performance problem process property result role scale science solution
-  space structure system theorem theory time tool trend type variation volume year`
+  space structure support system theorem theory time tool trend type variation volume year`
     .split(/\s+/)
     .map(stem),
 );
-/** A phrase does not cross these words: prepositions, and the verbs with which titles report their findings. */
+/** A phrase does not cross these words: prepositions, the verbs with which titles report findings, and other languages' grammar. */
 const joiningWords = new Set(
   `across affect affects along among applied around associated assessing based behind beyond comparing despite developing different during
-  enable enables examining exploring following identifying improve improves incorporating inferring investigating like measuring novel
-  predicts recent related reveal reveals show shows suggest suggests versus`.split(/\s+/),
+  enable enables estimating examining exploring following identifying improve improves incorporating inferring investigating like measuring novel
+  predicts recent related reveal reveals show shows suggest suggests supporting versus
+  aux avec com con dans das dei del della der des für las les los mit para por pour sur uma una und une`.split(/\s+/),
 );
 
 /** URLs, also spaced as references print them, and the s of a genitive. */
@@ -58,9 +59,13 @@ export function phrasesOf(text: string): Phrase[] {
 export function stemsOf(phrase: string): string[] {
   const lower = phrase.toLowerCase();
   const plain = /^[ -~]*$/.test(lower) ? lower : lower.normalize('NFD').replace(/(?<=[a-z])\p{M}/gu, '');
-  return plain
-    .split(/[ -]+/)
-    .flatMap((word) => (word === '' || word === 'of' ? [] : stem(word).replace(/isation$/, 'ization')));
+  return plain.split(/[ -]+/).flatMap((word) =>
+    word === '' || word === 'of'
+      ? []
+      : stem(word)
+          .replace(/isation$/, 'ization')
+          .replace(/^modell?ing$/, 'model'),
+  );
 }
 
 export function isVague(stemmed: string): boolean {

@@ -1,5 +1,6 @@
 /** Divides a family tree into its lines of work, with the similarity that also finds the clusters of a field. */
 import { type CitationGraph, citersOf } from '../arrays/citation-graph.ts';
+import type { Clustering } from '../clusters/leiden.ts';
 import { divide, likenessesAmong } from '../clusters/subjects.ts';
 import type { PaperFacts } from '../facts/paper-facts.ts';
 import type { TreePaper } from './family-tree.ts';
@@ -8,8 +9,10 @@ import type { TreePaper } from './family-tree.ts';
 export const minThemedPapers = 16;
 /** Of a larger tree the best papers are divided, and the others follow their parents. */
 const maxDivided = 300;
-const themeCount = { min: 3, max: 8 } as const;
+export const themeCount = { min: 3, max: 8 } as const;
 const minThemePapers = 3;
+/** No phrase fits a group of this many papers and this share of all, so it is divided again, at the first resolution that suits. */
+const giant = { papers: 40, share: 0.2, resolutions: [0.9, 0.8, 0.7, 0.6] } as const;
 /** The resolution changes by this factor, at most so many times, until the number of themes is in range. */
 const search = { factor: 1.2, rounds: 5 } as const;
 
@@ -26,7 +29,7 @@ export function themesOf(
 ): Map<number, number>[] {
   if (tree.length < minThemedPapers) return [];
   const divided = [...worth.keys()].slice(0, maxDivided).sort((a, b) => a - b);
-  const groups = groupsOf(graph, facts, divided);
+  const groups = withoutGiants(graph, facts, groupsOf(graph, facts, divided));
   const groupOf = new Map(groups.flatMap((group) => group.map((paper) => [paper, group] as const)));
   for (const { paper, parent } of tree) {
     const group = groupOf.get(parent ?? -1);
@@ -45,16 +48,36 @@ export function themesOf(
 
 function groupsOf(graph: CitationGraph, facts: PaperFacts, papers: readonly number[]): number[][] {
   const pairs = likenessesAmong(graph, facts, papers);
-  // More papers deserve more themes: four from 50 papers on, five from 100.
-  const wanted = Math.max(themeCount.min, Math.min(5, Math.floor(Math.log2(papers.length / 3))));
+  // More papers deserve more themes: four to six from 48 papers on, five to seven from 96, six to eight from 192.
+  const wanted = Math.max(themeCount.min, Math.floor(Math.log2(papers.length / 3)));
+  const max = Math.min(themeCount.max, wanted + 2);
   let groups: number[][] = [];
   for (let round = 0, resolution = 1; round < search.rounds; round++) {
-    const { clusterOf, clusterCount } = divide(pairs, { resolution });
-    const found = Array.from({ length: clusterCount }, (_, at) => papers.filter((_, place) => clusterOf[place] === at));
-    const large = found.filter(({ length }) => length >= minThemePapers);
+    const large = partsOf(papers, divide(pairs, { resolution })).filter(({ length }) => length >= minThemePapers);
     if (large.length >= Math.min(themeCount.min, groups.length)) groups = large;
-    if (groups.length >= wanted && groups.length <= themeCount.max) break;
+    if (groups.length >= wanted && groups.length <= max) break;
     resolution *= groups.length < wanted ? search.factor : 1 / search.factor;
   }
   return groups;
+}
+
+/** Divides the largest groups by what their own papers differ in, as long as there is room for more themes. */
+function withoutGiants(graph: CitationGraph, facts: PaperFacts, groups: readonly number[][]): number[][] {
+  const minGiant = Math.max(giant.papers, giant.share * groups.flat().length);
+  let room = themeCount.max - groups.length;
+  return groups.flatMap((group) => {
+    if (group.length < minGiant || room <= 0) return [group];
+    const pairs = likenessesAmong(graph, facts, group);
+    for (const resolution of giant.resolutions) {
+      const parts = partsOf(group, divide(pairs, { resolution }));
+      if (parts.length > Math.min(room + 1, 3)) continue;
+      room -= parts.length - 1;
+      return parts;
+    }
+    return [group];
+  });
+}
+
+function partsOf(papers: readonly number[], { clusterOf, clusterCount }: Clustering): number[][] {
+  return Array.from({ length: clusterCount }, (_, at) => papers.filter((_, place) => clusterOf[place] === at));
 }

@@ -77,7 +77,7 @@ function spellingsOf(words: readonly string[]): Map<number, Spelling[]> {
 }
 
 /** Returns the positions of the wanted terms, ascending, and those of a few others. */
-function positionsOf(terms: Uint32Array, wanted: Iterable<number>): Uint32Array {
+export function positionsOf(terms: Uint32Array, wanted: Iterable<number>): Uint32Array {
   const filter = new Uint8Array(filterSize);
   for (const term of wanted) filter[term & (filterSize - 1)] = 1;
   const positions = growingUint32();

@@ -70,6 +70,15 @@ export function matchWords(graph: CitationGraph, texts: PaperTexts, text: string
   });
 }
 
+/** Returns every paper whose title, keywords and abstract have all words of a text, ascending. */
+export function papersWithAllWords(texts: PaperTexts, text: string): number[] {
+  const [first = [], ...others] = findTerms(texts, wordsToMatch(text)).words.map(({ papers }) => papers);
+  return others.reduce((left, papers) => {
+    const having = new Set(papers);
+    return left.filter((paper) => having.has(paper));
+  }, first);
+}
+
 /** "A survey of optimal transport" is about optimal transport, but "systematic reviews" is a topic of its own. */
 function wordsToMatch(text: string): string[] {
   const words = topicWords(text).slice(0, maxWords);
@@ -81,6 +90,11 @@ export function countRecords(graph: CitationGraph, papers: ArrayLike<number>): n
   let count = 0;
   for (let at = 0; at < papers.length; at++) if (!isStub(graph, papers[at]!)) count++;
   return count;
+}
+
+/** Returns the number of papers with a record, at least 1. */
+export function recordCount(graph: CitationGraph, texts: PaperTexts): number {
+  return corpusOf(graph, texts).records;
 }
 
 /** Statistics of the papers with a record. Stubs would make every word look rare and every abstract long. */

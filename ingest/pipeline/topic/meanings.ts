@@ -23,7 +23,7 @@ export function meaningsOf(words: string, hits: readonly Hit[]): TopicMeaning[] 
     { limit: 3 },
   );
   const meanings = groups.map((group, at) => ({
-    topic: narrowed(words, titles, at, phrases[at]!),
+    topic: narrowed(words, titles, at, phrases[at]!.phrases),
     papers: group.length,
     example: titles[at]![0]!,
   }));

@@ -1,12 +1,14 @@
 /** Names groups of papers so that each name tells its group from the others: clusters, themes of a tree, stages of a plan. */
 import { paperFlags } from '../../../lineage/arrays/citation-graph.ts';
 import { groupPhrases } from '../../../lineage/clusters/group-phrases.ts';
-import { papersOfName, writtenName } from '../../../lineage/facts/name-index.ts';
+import { type Member, phraseFits } from '../../../lineage/clusters/phrase-fits.ts';
+import { namesOfPaper, papersOfName, writtenName } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
-import { distinctWords, papersWithWords } from '../../../lineage/facts/title-words.ts';
+import { distinctWords, stem } from '../../../lineage/facts/title-words.ts';
+import { countRecords, recordCount } from '../../../lineage/topics/match-words.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
-import { groupTexts, withProperNames } from './group-texts.ts';
+import { evenSample, groupTexts, withProperNames } from './group-texts.ts';
 
 type TopicFacts = Pick<PaperFacts, 'topics' | 'notes'>;
 
@@ -16,22 +18,44 @@ const minCovered = 0.6;
 const minOwned = 0.75;
 /** A topic of this share of the graph describes the whole field. */
 const fieldWide = 0.25;
+/** Of a ranked group, the best so many papers propose names; the paper at `halfAt` counts half as much as the first. */
+const ranked = { read: 30, halfAt: 10 } as const;
 
-/**
- * Returns the terms of each group; no two groups start with the same. Topics are used where they fit, else phrases of titles and
- * keywords. A group has no terms if neither its papers nor those that cite them have a title.
- * @param maxJoined how many terms may make one name
- */
+export interface GroupName {
+  /** None if neither its papers nor those that cite them have a title. */
+  readonly terms: readonly string[];
+  /** How well the terms fit its papers, from 0 to 1. Of a large group, a sample was measured. */
+  readonly fits: ReadonlyMap<number, number>;
+  /** The mean fit. */
+  readonly coverage: number;
+}
+
+export interface NamingOptions {
+  /** How many terms may make one name. */
+  readonly maxJoined?: number;
+  /** The groups list their best papers first, and a name must fit those above all. */
+  readonly isRanked?: boolean;
+}
+
+/** Names each group; no two names start with the same term. Topics are used where they fit, else phrases of titles and keywords. */
 export async function groupNames(
   store: GraphStore,
   { graph }: LoadedGraph,
   facts: PaperFacts,
   groups: readonly (readonly number[])[],
-  maxJoined = maxTerms,
-): Promise<string[][]> {
-  const texts = await groupTexts(store, graph, groups);
-  const usage = (phrase: string): number => papersWithWords(facts.contents, phrase).length;
-  const phrases = groupPhrases(texts, { limit: maxJoined, usage });
+  { maxJoined = maxTerms, isRanked = false }: NamingOptions = {},
+): Promise<GroupName[]> {
+  const texts = await groupTexts(store, graph, isRanked ? groups.map((group) => group.slice(0, ranked.read)) : groups);
+  const measured = groups.map((group): Member[] =>
+    isRanked
+      ? group.map((paper, at) => [paper, 1 / (1 + at / ranked.halfAt)])
+      : evenSample(group).map((paper) => [paper, 1]),
+  );
+  const phrases = groupPhrases(texts, {
+    limit: maxJoined,
+    outside: Math.max(0, 1 - countRecords(graph, groups.flat()) / recordCount(graph, facts.texts)),
+    measure: (candidates) => phraseFits(graph, facts.texts, measured, candidates),
+  });
   // Works known only from citations have no topics, and do not count against one.
   const recorded = groups.map((group) => group.filter((paper) => !(graph.flags[paper]! & paperFlags.stub)));
   const all = recorded.flat();
@@ -39,20 +63,41 @@ export async function groupNames(
   const taken = new Set<string>();
   const isFree = (term: string): boolean => !taken.has(term.toLowerCase());
   return recorded.map((members, at) => {
-    const terms = phrases[at]!.map((phrase) => withProperNames(phrase, texts[at]!));
+    const terms = phrases[at]!.phrases.map((phrase) => withProperNames(phrase, texts[at]!));
     const topics = areCurated(facts, members)
       ? coveringTopics(facts, members, (topic) => everywhere.get(topic)! / all.length)
       : ownTopic(facts, members, everywhere, terms);
     const choices = [topics.length <= maxJoined ? topics : [], terms];
     const name = choices.map((each) => each.filter(isFree)).find(({ length }) => length > 0) ?? [];
     if (name[0] !== undefined) taken.add(name[0].toLowerCase());
-    return name;
+    const hasTopic = (paper: number): boolean =>
+      namesOfPaper(facts.topics, paper).some((topic) => name.includes(topic));
+    const isTopic = topics.includes(name[0]!);
+    const fits = new Map(
+      measured[at]!.map(([paper], place) => [paper, isTopic ? Number(hasTopic(paper)) : phrases[at]!.fits[place]!]),
+    );
+    return {
+      terms: name,
+      fits,
+      coverage: isTopic ? members.filter(hasTopic).length / members.length : phrases[at]!.coverage,
+    };
   });
 }
 
-/** Writes terms as a heading. Leaves the first letter of words such as "mRNA" alone. */
+/** Writes terms as a heading: "Sobolev and isoperimetric inequalities". Leaves the first letter of words such as "mRNA" alone. */
 export function headingOf(terms: readonly string[]): string {
-  return terms.join(', ').replace(/^\p{Ll}(?!\p{L}*\p{Lu})/u, (letter) => letter.toUpperCase());
+  const isPair = terms.length === 2 && !terms.some((term) => term.includes(' and '));
+  return (isPair ? pairOf(terms[0]!, terms[1]!) : terms.join(', ')).replace(/^\p{Ll}(?!\p{L}*\p{Lu})/u, (letter) =>
+    letter.toUpperCase(),
+  );
+}
+
+function pairOf(first: string, second: string): string {
+  const [before, after] = [first.split(' '), second.split(' ')];
+  const shareNoun = before.length > 1 && after.length > 1 && stem(before.at(-1)!) === stem(after.at(-1)!);
+  if (!shareNoun || before.includes('of') || after.includes('of')) return `${first} and ${second}`;
+  const [plural] = [before.pop()!, after.pop()!].sort((a, b) => b.length - a.length);
+  return `${before.join(' ')} and ${after.join(' ')} ${plural}`;
 }
 
 /** Picks topics until most papers have one of them, each time the one that covers most new papers and is rarer elsewhere. */

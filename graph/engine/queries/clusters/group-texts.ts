@@ -1,6 +1,6 @@
 /** Reads the titles and keywords from which groups of papers are named. */
 import { type CitationGraph, citersOf, referencesOf, timesCited } from '../../../lineage/arrays/citation-graph.ts';
-import type { PaperText } from '../../../lineage/clusters/group-phrases.ts';
+import type { PaperText } from '../../../lineage/clusters/phrase-candidates.ts';
 import { keywordsIn } from '../../../model/further-fields.ts';
 import type { StoredPaper } from '../../../model/paper.ts';
 import { isOrdinaryWord, isTitleCase } from '../../../names/proper-names.ts';
@@ -17,6 +17,11 @@ const borrowing = { below: 6, citers: 20, share: 0.6 } as const;
 /** Of a much-cited work, only the first so many citing papers are looked at. */
 const maxCiters = 500;
 
+export function evenSample(group: readonly number[]): number[] {
+  const step = Math.ceil(group.length / maxTexts);
+  return group.filter((_, at) => at % step === 0);
+}
+
 /** Works known only from references often have no title. The papers that cite them say what they are about. */
 export async function groupTexts(
   store: GraphStore,
@@ -29,8 +34,7 @@ export async function groupTexts(
   };
   const texts: GroupText[][] = [];
   for (const group of groups) {
-    const step = Math.ceil(group.length / maxTexts);
-    const sample = group.filter((_, at) => at % step === 0);
+    const sample = evenSample(group);
     const own = await read(sample);
     const missing = sample.length - own.length;
     const borrows = own.length < borrowing.below || missing > own.length;
@@ -72,12 +76,20 @@ function toText({ title, abstract, print }: StoredPaper): GroupText {
 /** Capitalizes the words of a phrase that are names: by how sentences of the texts write them, else by the dictionary. */
 export function withProperNames(phrase: string, texts: readonly GroupText[]): string {
   const prose = texts.map(({ title, abstract }) => `${isTitleCase(title) ? '' : title}. ${abstract ?? ''}`).join('. ');
-  const midSentence = prose.match(/(?<=[\p{L},][ –-])\p{L}{3,}/gu) ?? [];
-  return phrase.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
-    const capitalized = word[0]!.toUpperCase() + word.slice(1);
-    const count = (spelling: string): number => midSentence.filter((each) => each === spelling).length;
-    const [upper, lower] = [count(capitalized), count(word)];
+  const midSentence = prose.match(/(?<=[\p{L},][ –‐-])\p{L}+/gu) ?? [];
+  const count = (spelling: string): number => midSentence.filter((each) => each === spelling).length;
+  const capitalized = (word: string): string => word[0]!.toUpperCase() + word.slice(1);
+  const named = phrase.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
+    const [upper, lower] = [count(capitalized(word)), count(word)];
     const isName = isOrdinaryWord(word) ? upper > 1 + 4 * lower : upper >= lower;
-    return isName ? capitalized : word;
+    return isName ? capitalized(word) : word;
   });
+  // The second of two names may be in the dictionary: "Ginzburg-Landau", but "Poisson-lognormal".
+  return named.replace(/(?<=\p{Lu}\p{L}+-)\p{Ll}+(?!\p{L})/gu, (word) =>
+    count(word) <= count(capitalized(word)) &&
+    texts.some(({ title }) => title.includes(capitalized(word))) &&
+    !/(?:ed|like|type)$/.test(word)
+      ? capitalized(word)
+      : word,
+  );
 }

@@ -82,13 +82,17 @@ export async function planFor(
   const origins = await PlanOrigins.load(store, { graph, facts, papers, tree });
   const reasons = await StudyReasons.load(store, papers, facts, { goal, chosen, topic: wishes.topic });
   const needs = needsWithin(graph, facts, whole);
-  const titles = await stageTitles(
+  const untitled = stages.filter(({ title }) => title === undefined);
+  const topic = query.of.kind === 'topic' ? nameVariants(query.of.text)[0]!.text : undefined;
+  const found = await stageTitles(
     store,
     loaded,
     facts,
-    stages.map((stage) => stage.papers),
+    untitled.map((stage) => stage.papers),
     questions,
+    topic,
   );
+  const titles = stages.map((stage) => stage.title ?? found[untitled.indexOf(stage)]!);
   if (goal !== null) titles.push(labelOf(papers.paper(goal)));
 
   const hoursOf = (item: Item): number => (typeof item === 'number' ? studyHours(facts, item) : item.hours);
@@ -107,8 +111,8 @@ export async function planFor(
     listed: wishes.listed.has(paper),
     companions: await companionsOf(store, loaded, paper),
   });
-  const toStage = async ({ title, materials, papers: own }: SyllabusStage, at: number) => ({
-    title: title ?? titles[at]!,
+  const toStage = async ({ materials, papers: own }: SyllabusStage, at: number) => ({
+    title: titles[at]!,
     ...(materials.length === 0 ? {} : { materials: materials.map((material) => withWeek(material, weeks)) }),
     papers: await Promise.all(own.map(toEntry)),
   });

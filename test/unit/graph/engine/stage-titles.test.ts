@@ -31,7 +31,7 @@ describe('the title of a stage', () => {
 
   it('names two topics where no single one has most of the papers', async () => {
     expect(await titlesOf([['consensus'], ['storage']], [['clocks'], ['clocks']])).toEqual([
-      'Consensus, storage',
+      'Consensus and storage',
       'Clocks',
     ]);
   });

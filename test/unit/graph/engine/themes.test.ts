@@ -95,6 +95,16 @@ describe('narrowing by words', () => {
     expect(idsOf(await engine.lineage(query))).toEqual(flows);
   });
 
+  it('finds them in abstracts and keywords, in any form of the word', async () => {
+    const field = themedField();
+    const more = {
+      'x:flow1': { abstract: 'We model migrating birds.' },
+      'x:ampere3': { print: { more: { keywords: 'bird models' } } },
+    };
+    const papers = field.papers.map((paper) => ({ ...paper, ...more[paper.id] }));
+    expect(idsOf(await treeOf({ ...field, papers }, { about: 'modelling birds' }))).toEqual(['x:ampere3', 'x:flow1']);
+  });
+
   it('walks on through papers that do not fit', async () => {
     const { papers } = await treeOf(themedField(), { about: 'cats' });
     expect(papers).toHaveLength(15);

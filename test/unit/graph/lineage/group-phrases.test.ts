@@ -7,7 +7,7 @@ const named = (groups: readonly (readonly string[])[]) =>
   groupPhrases(
     groups.map((titles) => titles.map((title) => ({ title }))),
     { limit: 3 },
-  );
+  ).map(({ phrases }) => phrases);
 const logic = ['Logic', 'Logic', 'Logic'];
 
 describe('groupPhrases', () => {
@@ -50,13 +50,7 @@ describe('groupPhrases', () => {
 
   it('uses keywords where the titles share nothing', () => {
     const group = ['Tigers of India', 'Counting jaguars'].map((title) => ({ title, keywords: ['Camera traps'] }));
-    expect(groupPhrases([group, [{ title: 'Logic' }]], { limit: 1 })[0]).toEqual(['camera traps']);
-  });
-
-  it('names a single paper by the phrase of its title that the field uses', () => {
-    const groups = [[{ title: 'Curious observations on gradient flows' }], [{ title: 'Logic' }]];
-    const usage = (phrase: string) => (phrase === 'gradient flows' ? 40 : 1);
-    expect(groupPhrases(groups, { limit: 2, usage })[0]).toEqual(['gradient flows']);
+    expect(groupPhrases([group, [{ title: 'Logic' }]], { limit: 1 })[0].phrases).toEqual(['camera traps']);
   });
 
   it('gives no phrase to a group without texts', () => {

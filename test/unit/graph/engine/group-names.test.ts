@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { GraphHolder } from '../../../../graph/engine/memory/graph-holder.ts';
+import { groupNames, headingOf } from '../../../../graph/engine/queries/clusters/group-names.ts';
+import { stageTitles } from '../../../../graph/engine/queries/study/stage-titles.ts';
+import { citation, storedPaper } from '../../../support/store-fixtures.ts';
+import { storeWith } from './small-graph.ts';
+
+/** Each group is a list of titles, or of fields. The other papers are the rest of the field. */
+async function fieldOf(groups, others = [], citations = []) {
+  const fields = (paper) => (typeof paper === 'string' ? { title: paper } : paper);
+  const papers = [...groups, others].flatMap((group, at) =>
+    group.map((paper, place) => storedPaper(`x:${at}-${place}`, { year: 2000 + 10 * at + place, ...fields(paper) })),
+  );
+  const store = await storeWith({ papers, citations });
+  const holder = new GraphHolder(store, undefined, { maxCitations: 1000 });
+  const loaded = await holder.consistently({ whole: 'names' }, async (graph) => graph);
+  const numbers = groups.map((group, at) => group.map((_, place) => loaded.graph.ids.numberOf(`x:${at}-${place}`)));
+  return [store, loaded, await loaded.facts([]), numbers] as const;
+}
+const termsOf = async (...field) => (await groupNames(...(await fieldOf(...field)))).map(({ terms }) => terms);
+const many = (count: number, title: string) => Array.from({ length: count }, (_, at) => `${title} in ${1900 + at}`);
+const logic = many(4, 'Modal logic');
+
+describe('the name of a group', () => {
+  it('fits the abstracts of most papers rather than the titles of two', async () => {
+    const titles = ['Polar bears at sea', 'Polar bears on land', 'Sea ice and penguins', 'Sea ice and seals'];
+    const group = [...titles, 'Petrels', 'Walruses', 'Krill'].map((title, at) => ({
+      title,
+      abstract: at < 2 ? 'They hunt.' : 'They depend on sea ice.',
+    }));
+    expect((await termsOf([group, logic]))[0][0]).toBe('sea ice');
+  });
+
+  it('is no phrase that the whole field uses', async () => {
+    const group = [...many(3, 'Tag loss in capture-recapture'), 'Capture-recapture'];
+    expect((await termsOf([group, logic], many(30, 'Capture-recapture')))[0]).toEqual(['tag loss']);
+  });
+
+  it('is no keyword that only indexers use', async () => {
+    const print = { more: { keywords: 'Problem solving' } };
+    const group = [...many(3, 'Vehicle routing'), 'Trucks'].map((title) => ({ title, print }));
+    expect((await termsOf([group, logic]))[0]).toEqual(['vehicle routing']);
+  });
+
+  it('capitalizes both names of a pair, though the second is in the dictionary', async () => {
+    expect((await termsOf([many(3, 'On Ginzburg-Landau Vortices'), logic]))[0]).toEqual(['Ginzburg-Landau vortices']);
+  });
+});
+
+it.each([
+  [['camera traps', 'tigers'], 'Camera traps and tigers'],
+  [['isoperimetric inequality', 'Sobolev inequalities'], 'Isoperimetric and Sobolev inequalities'],
+  [['time and clocks', 'replication'], 'Time and clocks, replication'],
+  [['mRNA vaccines'], 'mRNA vaccines'],
+])('writes %j as the heading "%s"', (terms, heading) => {
+  expect(headingOf(terms)).toBe(heading);
+});
+
+describe('the title of a stage without notes', () => {
+  const mixed = ['Polar factorization', 'Convex potentials', 'Fluid mechanics'];
+
+  it('is a phrase only if that fits half of its papers', async () => {
+    const field = await fieldOf([mixed, many(3, 'Gradient flows'), ['Ricci curvature', 'Traffic jams', 'Sandpiles']]);
+    expect(await stageTitles(...field, {}, 'optimal transport')).toEqual([
+      'Foundations of optimal transport',
+      'Gradient flows',
+      'Optimal transport, 2020 to 2022',
+    ]);
+  });
+
+  it('comes from the citing papers where its works have no titles', async () => {
+    const works = ['Lee', 'Kim'].map((name) => ({ title: `${name} 1980`, status: 'stub', titleStatus: 'missing' }));
+    const citations = [0, 1, 2].flatMap((at) => ['x:0-0', 'x:0-1'].map((cited) => citation(`x:2-${at}`, cited)));
+    const field = await fieldOf([works, logic], [...many(3, 'Camera traps'), ...many(9, 'Other things')], citations);
+    expect(await stageTitles(...field)).toEqual(['Camera traps', 'Modal logic']);
+  });
+});
