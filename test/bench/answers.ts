@@ -1,6 +1,6 @@
 /**
- * `npm run bench:answers`: how good answers are, by the protocol of the benchmarks, beside what is aimed at. Needs
- * `STEMMA_CORPUS`, or `--data FOLDER` with files of the same shape.
+ * `npm run bench:answers`: how good answers are, by the protocol of the benchmarks, beside what is aimed at.
+ * Trees and plans of the demo need no data; the rest needs the corpus' `benchmarks`, or `--data FOLDER` with such files.
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -18,9 +18,10 @@ import {
   type Survey,
 } from './answers/surveys.ts';
 import { type DescentFigures, findDescent } from './answers/withheld.ts';
+import { corpusFolder } from './data/corpus-path.ts';
 import { load, loadSentence } from './machine.ts';
 
-const usage = `usage: STEMMA_CORPUS=… npm run bench:answers -- [--data FOLDER] [--json]
+const usage = `usage: npm run bench:answers -- [--data FOLDER] [--json]
   --data FOLDER   measure on these files instead of the corpus' benchmarks; what is not there is left out
   --json          the rows as JSON and nothing else`;
 
@@ -33,7 +34,7 @@ const files: Readonly<Record<string, string>> = {
   'graph-ids.txt': withoutGraph,
   'graph-citations.txt': withoutGraph,
   'graph-papers.tsv': withoutGraph,
-  'syllabi.jsonl': 'plans are not measured',
+  'syllabi.jsonl': 'the plans of topics are not measured',
 };
 
 interface Row {
@@ -47,21 +48,12 @@ interface Row {
 async function main(): Promise<number> {
   const options = readOptions();
   if (options === null) return 2;
-  const corpus = process.env.STEMMA_CORPUS;
-  const folder = options.data ?? (corpus === undefined ? undefined : join(corpus, 'benchmarks'));
-  if (folder === undefined) {
-    console.error(`There is nothing to measure on.\n${usage}`);
-    return 2;
-  }
+  const folder = options.data ?? join(corpusFolder, 'benchmarks');
   const missing = Object.keys(files).filter((name) => !hasFile(folder, name));
   for (const name of missing) {
     console.error(`${join(folder, name)}[.gz] is missing: ${files[name]}.`);
   }
   const rows = [...(await onGraph(folder)), ...(await onField(folder))];
-  if (rows.length === 0) {
-    console.error('There is nothing to measure on.');
-    return 2;
-  }
   console.log(options.json === true ? JSON.stringify(rows, null, 1) : toText(rows));
   return 0;
 }
@@ -134,17 +126,10 @@ function subjectRows(known: string, found: SubjectFigures, goals?: { information
 
 async function onField(folder: string): Promise<Row[]> {
   const syllabi = readLines<Syllabus>(folder, 'syllabi.jsonl');
-  if (syllabi === null) return [];
   const field = await openField();
   try {
-    const found = await planTopics(field, syllabi);
-    const question = "A topic's plan against a teacher's";
-    const of = `${found.topics} topics`;
     return [
-      row(question, 'precision', found.precision, 0.71, of),
-      row(question, 'recall', found.recall, 0.75, of),
-      row(question, 'pairs in the same order', found.order, null, of),
-      ...cpuRows(question, found.cpu, of),
+      ...(syllabi === null ? [] : syllabusRows(await planTopics(field, syllabi))),
       ...descentRows('Descent, labels and mentions withheld', await findDescent(field.engine.store, 'metadata')),
       ...descentRows('Descent, labels withheld', await findDescent(field.engine.store, 'mentions')),
       ...pdfRows(await measurePdfs(field, join(folder, '../pdfs'))),
@@ -152,6 +137,17 @@ async function onField(folder: string): Promise<Row[]> {
   } finally {
     await field.close();
   }
+}
+
+function syllabusRows(found: Awaited<ReturnType<typeof planTopics>>): Row[] {
+  const question = "A topic's plan against a teacher's";
+  const of = `${found.topics} topics`;
+  return [
+    row(question, 'precision', found.precision, 0.71, of),
+    row(question, 'recall', found.recall, 0.75, of),
+    row(question, 'pairs in the same order', found.order, null, of),
+    ...cpuRows(question, found.cpu, of),
+  ];
 }
 
 function pdfRows(figures: Awaited<ReturnType<typeof measurePdfs>>): Row[] {

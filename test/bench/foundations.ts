@@ -5,12 +5,13 @@ import { parseArgs } from 'node:util';
 import { type Engine, openEngine, openStore, StemmaError, type Subject } from '../../graph/index.ts';
 import type { Corpus } from '../standin/corpus/corpus.ts';
 import { CpuTimes, mean } from './answers/figures.ts';
+import { corpusFolder } from './data/corpus-path.ts';
 import { answerLength, type CanonTopic, type Cited, missedWorks } from './foundations/canon.ts';
 import { corpusOf, fetchAndPlan } from './foundations/fetched.ts';
 import { ingestField } from './foundations/fields.ts';
 
-const usage = `usage: npm run bench:foundations -- --files FOLDER [--homes FOLDER] [--canon FILE] [--misses] [--fetched]
-  --files   has a folder for each field, with the files that test/bench/foundations/SOURCES.tsv names
+const usage = `usage: npm run bench:foundations -- [--files FOLDER] [--homes FOLDER] [--canon FILE] [--misses] [--fetched]
+  --files   has a folder of exports for each field; default: what npm run corpus -- foundations fetches
   --homes   where the fields are ingested and kept (.cache/foundations); remove it after a change to ingest
   --canon   other topics and fields than those of test/bench/foundations/canon.jsonl
   --misses  name the works that each answer lacks
@@ -22,7 +23,7 @@ const data = 'test/bench/foundations';
 async function main(): Promise<number> {
   const { values } = parseArgs({
     options: {
-      files: { type: 'string' },
+      files: { type: 'string', default: join(corpusFolder, 'foundations') },
       homes: { type: 'string', default: '.cache/foundations' },
       canon: { type: 'string', default: join(data, 'canon.jsonl') },
       fetched: { type: 'boolean', default: false },
@@ -30,16 +31,14 @@ async function main(): Promise<number> {
     },
   });
   const canon = linesOf(values.canon).map((line) => JSON.parse(line) as CanonTopic);
-  const fields = [...new Set(canon.map(({ field }) => field))].filter(
-    (field) => values.files !== undefined && existsSync(join(values.files, field)),
-  );
+  const fields = [...new Set(canon.map(({ field }) => field))].filter((field) => existsSync(join(values.files, field)));
   if (fields.length === 0) {
     console.error(`There is nothing to measure on.\n${usage}`);
     return 2;
   }
   const rows = new Map<string, number[]>();
   for (const field of fields) {
-    ingestField(join(values.files!, field), join(values.homes, field));
+    ingestField(join(values.files, field), join(values.homes, field));
     const store = await openStore(join(values.homes, field, 'stemma.db'));
     const engine = openEngine({ store });
     const topics = canon.filter((topic) => topic.field === field);

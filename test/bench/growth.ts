@@ -11,8 +11,9 @@ import { madeUpCiters, madeUpWork } from '../standin/corpus/made-up-works.ts';
 import { chanceOf } from '../standin/seeded.ts';
 import { startStandin } from '../standin/start-standin.ts';
 import { commandCost } from './command-cost.ts';
-import { corpus as data } from './data/corpus-path.ts';
+import { corpusWith } from './data/corpus-path.ts';
 
+const data = corpusWith('fields');
 if (data === undefined) throw new Error('Set STEMMA_CORPUS to a folder with fields/.');
 const folder = mkdtempSync(join(tmpdir(), 'stemma-growth-'));
 const field = (name: string) => ({

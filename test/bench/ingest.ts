@@ -1,6 +1,6 @@
 /**
  * `npm run bench:ingest`: what `stemma ingest` costs offline in an empty home, beside citation-js merely parsing the same BibTeX.
- * The inputs are IEEE VIS's 2,867 papers from `STEMMA_CORPUS`, and made-up papers with the words of their titles.
+ * The inputs are IEEE VIS's 2,867 papers from the corpus, and made-up papers with the words of their titles.
  * `--only=WORD` runs the inputs with this word in their name.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -8,12 +8,11 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { bibtexOf, type MadePaper, madePaper, wosExport } from '../support/made-exports.ts';
 import { commandCost, nodeCost } from './command-cost.ts';
+import { requiredPart } from './data/corpus-path.ts';
 
 const { values } = parseArgs({ options: { only: { type: 'string', default: '' } } });
-const corpus = process.env.STEMMA_CORPUS;
-if (corpus === undefined) throw new Error('Set STEMMA_CORPUS to the folder of the test data.');
 const folder = join(import.meta.dirname, '../../../ingest');
-const lines = (await readFile(join(corpus, 'graphs/vis-1990-2016.jsonl'), 'utf8')).trimEnd().split('\n');
+const lines = (await readFile(requiredPart('graphs/vis-1990-2016.jsonl'), 'utf8')).trimEnd().split('\n');
 const vis = lines.map((line) => JSON.parse(line) as MadePaper);
 const words = vis.flatMap(({ title }) => title.match(/\p{L}+/gu) ?? []);
 const madeBibtex = (length: number) => bibtexOf(Array.from({ length }, (_, n) => madePaper(n, 1990 + (n % 35), words)));

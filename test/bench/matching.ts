@@ -1,13 +1,13 @@
 /**
- * `npm run bench:matching`: how well works are recognized, beside plain equality of titles in the same run. Needs
- * `STEMMA_CORPUS`; ends with 1 when an entry whose identifier was hidden is matched to another work.
+ * `npm run bench:matching`: how well works are recognized, beside plain equality of titles in the same run.
+ * Ends with 1 when an entry whose identifier was hidden is matched to another work.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { openBibliography } from '../../ingest/sources/bibliography/bibliography-source.ts';
-import { corpus } from './data/corpus-path.ts';
+import { corpusFolder, corpusWith, requiredPart } from './data/corpus-path.ts';
 import * as catalogues from './matching/catalogues.ts';
 import { resolveStyles } from './matching/citation-styles.ts';
 import { hideIdentifiers } from './matching/hidden-identifiers.ts';
@@ -16,7 +16,7 @@ import * as references from './matching/reference-strings.ts';
 import { type Measured, toText } from './matching/report.ts';
 import { type Outcome, score, toUnverifiable } from './matching/score.ts';
 
-const usage = `usage: STEMMA_CORPUS=… npm run bench:matching -- [--failures [--to FILE]] [--json] [--tuning]
+const usage = `usage: npm run bench:matching -- [--failures [--to FILE]] [--json] [--tuning]
   --failures   list every failure, not only the first of each kind
   --to FILE    write them there instead
   --json       the scores with all failures as JSON and nothing else
@@ -31,20 +31,22 @@ const citationsOfField = 150;
 async function main(): Promise<number> {
   const options = readOptions();
   if (options === null) return 2;
-  if (corpus === undefined) {
-    console.error('STEMMA_CORPUS names no corpus: there is nothing to measure on.');
-    return 2;
-  }
+  requiredPart('matching');
+  // The manifest has only the catalogues.
+  const hasStrings = ['bib', 'lists', 'graphs/systems-2017.jsonl'].every((part) => corpusWith(part) !== undefined);
+  if (!hasStrings)
+    console.error('Printed citations are not measured: they need bib/, lists/ and graphs/systems-2017.jsonl.');
+  const hidden = hasStrings ? [await onHiddenIdentifiers(corpusFolder)] : [];
   const measured = [
-    ...onCatalogues(corpus),
-    ...(await onStrings(corpus)),
-    ...(await onStyles(corpus, options.tuning ? 'tuning' : 'measuring')),
-    await onHiddenIdentifiers(corpus),
+    ...onCatalogues(corpusFolder),
+    ...(hasStrings ? await onStrings(corpusFolder) : []),
+    ...(hasStrings ? await onStyles(corpusFolder, options.tuning ? 'tuning' : 'measuring') : []),
+    ...hidden,
   ];
   if (options.json) console.log(JSON.stringify(measured, null, 1));
   else console.log(toText(measured, options.failures && options.to === undefined));
   if (options.to !== undefined) writeFileSync(options.to, `${toText(measured, true)}\n`);
-  return measured.at(-1)!.score.failures.some(({ kind }) => kind === 'wrong') ? 1 : 0;
+  return hidden[0]?.score.failures.some(({ kind }) => kind === 'wrong') ? 1 : 0;
 }
 
 function readOptions() {

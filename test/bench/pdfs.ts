@@ -4,10 +4,9 @@ import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandCost } from './command-cost.ts';
-import { corpus } from './data/corpus-path.ts';
+import { requiredPart } from './data/corpus-path.ts';
 
-const folder = process.argv[2] ?? (corpus && join(corpus, 'pdfs'));
-if (folder === undefined) throw new Error('Name a folder of PDFs, or set STEMMA_CORPUS.');
+const folder = process.argv[2] ?? requiredPart('pdfs');
 const files = readdirSync(folder)
   .filter((name) => name.endsWith('.pdf'))
   .map((name) => resolve(folder, name));

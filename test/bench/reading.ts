@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { corpus } from './data/corpus-path.ts';
+import { corpusWith } from './data/corpus-path.ts';
 import { readJudged } from './reading/judged.ts';
 import { readStyles } from './reading/printed.ts';
 import { fields, shares, type Tally } from './reading/score.ts';
@@ -20,8 +20,9 @@ const samples = fileURLToPath(new URL('../../../../../test/fixtures/reading/', i
 function main(): number {
   const options = readOptions();
   if (options === null) return 2;
+  const corpus = corpusWith('bib');
   if (corpus === undefined) {
-    console.error('STEMMA_CORPUS names no corpus: there is nothing to measure on.');
+    console.error('STEMMA_CORPUS names no folder with bib/ and lists/: there is nothing to measure on.');
     return 2;
   }
   const { only, failures } = options;

@@ -32,7 +32,7 @@ const cheapOperations = [
 ];
 const onLargestGraph = ['components', 'open-snapshot'];
 
-export function planRuns({ quick, smoke }: Options): PlannedGraph[] {
+export function planRuns({ quick, hepth, smoke }: Options): PlannedGraph[] {
   if (smoke) return [{ name: 'hepth', engines: [{ engine: 'stemma', runs: 1, only: cheapOperations }] }];
   const small: PlannedGraph = {
     name: 'hepth',
@@ -45,6 +45,7 @@ export function planRuns({ quick, smoke }: Options): PlannedGraph[] {
       ...(quick ? [] : [{ engine: 'neo4j' as const, runs: 3, only: all }]),
     ],
   };
+  if (hepth) return [small];
   const large: PlannedGraph = {
     name: 's10',
     engines: (['stemma', 'floor', 'igraph'] as const).map((engine) => ({

@@ -39,7 +39,7 @@ function measureEngines(options: Options): number {
   const loads = [load()];
   const limits = timeLimits(options);
   const began = Date.now();
-  if (corpus === undefined) say('No STEMMA_CORPUS: a made graph of the size of hep-th stands in for it.');
+  if (corpus === undefined) say('A generated graph stands in for hep-th. Fetch that with: npm run corpus -- graphs');
   for (const { name, engines } of planRuns(options)) {
     const dataset = prepare(name);
     datasets.push(dataset);
