@@ -14,8 +14,8 @@ import { measureServer } from './scale/measure-server.ts';
 import type { SizeReport } from './scale/measure-size.ts';
 import { type Measured, sizeTable } from './scale/report.ts';
 
-const usage = `usage: npm run bench:scale -- [--size plain|field|world] [--only WORDS] [--json]
-  --size   plain: 360,000 papers; field: the same with authors and topics; world: a million; all when not given
+const usage = `usage: npm run bench:scale -- [--size tiny|plain|field|world] [--only WORDS] [--json]
+  --size   tiny: a smoke run; plain: 360,000 papers; field: the same with authors and topics; world: a million; the last three when not given
   --only   only questions whose name has the words; "server" for the whole server
   --json   the rows as JSON and nothing else`;
 
@@ -35,7 +35,7 @@ async function main(): Promise<number> {
     console.error(`${(error as Error).message}\n${usage}`);
     return 2;
   }
-  const names = (Object.keys(sizes) as SizeName[]).filter((name) => name === (options.size ?? name));
+  const names = (options.size === undefined ? ['plain', 'field', 'world'] : [options.size]) as SizeName[];
   const loads = [load()];
   const reports = [];
   for (const size of names) {

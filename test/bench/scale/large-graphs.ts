@@ -10,6 +10,7 @@ import { copyingModel, randomNumbers } from '../data/copying-model.ts';
 import { madeTitle, madeTopics, person, words } from '../data/made-words.ts';
 
 export const sizes = {
+  tiny: { papers: 10_000, kept: 1 / 3, goal: { cpuMs: 50, memoryMb: 250 } },
   plain: { papers: 360_000, kept: 1 / 3, goal: { cpuMs: 50, memoryMb: 250 } },
   field: { papers: 360_000, kept: 1 / 3, goal: { cpuMs: 50, memoryMb: 250 } },
   world: { papers: 1_000_000, kept: 4 / 5, goal: { cpuMs: 200, memoryMb: 800 } },
@@ -38,7 +39,7 @@ interface Outline {
 const seed = 42;
 
 export function largeGraph(size: SizeName, corpus: string | undefined): LargeGraph {
-  const real = size !== 'world' && corpus !== undefined ? readPapers(join(corpus, 'benchmarks')) : null;
+  const real = (size === 'plain' || size === 'field') && corpus !== undefined ? readPapers(join(corpus, 'benchmarks')) : null;
   if (real === null) {
     return {
       title: `made by the copying model, seed ${seed}`,
