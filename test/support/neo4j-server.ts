@@ -136,7 +136,7 @@ function configure(home: string, port: number, memory: { heap: string; pageCache
 
 async function administer(lib: string, home: string, words: readonly string[]): Promise<void> {
   const main = 'org.neo4j.server.startup.Neo4jAdminCommand';
-  await run('java', ['-cp', join(lib, '*'), main, ...words], {
+  await run('java', [...(words[0] === 'dbms' ? quickStart : []), '-cp', join(lib, '*'), main, ...words], {
     cwd: home, // the importer writes its report there
     env: { ...process.env, NEO4J_HOME: home, NEO4J_CONF: join(home, 'conf') },
     maxBuffer: 64 * 1024 * 1024,
@@ -145,8 +145,8 @@ async function administer(lib: string, home: string, words: readonly string[]): 
 
 const openModules = ['java.nio', 'java.io', 'sun.nio.ch', 'java.util.concurrent'];
 
-/** The better compiler costs more than it gains a server that lives for a minute. */
-const quickStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
+/** The better compiler and the check of each class cost more than they gain a server that lives for a minute. */
+const quickStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-BytecodeVerificationRemote'];
 
 async function launch(
   lib: string,
