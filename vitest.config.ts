@@ -43,7 +43,8 @@ export default defineConfig({
           exclude: ['test/{neo4j,browser}/**', ...slow],
         },
       },
-      { test: { ...shared, name: 'slow', include: slow } },
+      // The gate runs these beside Neo4j.
+      { test: { ...shared, name: 'slow', include: slow, testTimeout: 240_000, hookTimeout: 240_000 } },
     ],
   },
 });

@@ -23,7 +23,7 @@ export function openStoreFile(path: string, { create, part, before }: OpenFileOp
   const stats = statOf(location);
   if (stats === undefined && !create) {
     throw new StemmaError('not-found', `No store found at ${location}.`, {
-      hint: 'Check the path, or run `stemma ingest` to create one.',
+      hint: 'Check the path, or run `stemma ingest` to create one: with a file, a DOI or "topic: WORDS".',
     });
   }
   if (stats === undefined) makeFolder(dirname(location));
