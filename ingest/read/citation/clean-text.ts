@@ -74,6 +74,7 @@ function withWholeNames(text: string): string {
       .replace(/(?<=\.\s?)(\p{Lu}) (?=\.[,\s])/gu, '$1')
       .replace(/\b(ET AL|et al) \./g, '$1.')
       .replace(/\band\. (?=\p{Lu}\.)/gu, 'and ')
+      .replace(/^[\p{L}'’-]+, (?:\p{Lu}\. ?)*\p{Lu}\.(?=\p{Lu}\p{Ll})/u, '$& ')
       // An S and accents that the page reader did not know.
       .replace(/(?<=[\s,])\$\.(?= \p{Lu})/gu, 'S.')
       .replace(/(?<=\p{L})[˘¨´](?=\p{L})|(?<=\s)[˘¨´]\s/gu, '')

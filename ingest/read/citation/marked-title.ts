@@ -1,15 +1,9 @@
 /** Titles that a link, bold print or their place marks, and lines that are citations without any mark. */
 import type { CitationReading } from '../entry/read-item.ts';
 import { namesOnly, readNames } from './names.ts';
+import { authorsOf, isFollowedByTitle, openingOf } from './opening.ts';
 import { isVenue, yearPattern } from './publication.ts';
-import {
-  authorsOf,
-  isFollowedByTitle,
-  namesBehindTitle,
-  readCitation,
-  venueBehindTitle,
-  withNamesFirst,
-} from './read-citation.ts';
+import { namesBehindTitle, readCitation, venueBehindTitle, withNamesFirst } from './read-citation.ts';
 import { type Lead, readLead, readTail } from './tail.ts';
 import { bareTitle } from './title-end.ts';
 
@@ -18,7 +12,7 @@ const longestTitle = 1000;
 /** The reading of a line that shows authors, or venue and year, as citations do; null for everything else. */
 export function citationIn(text: string): CitationReading | null {
   if (text.length > longestTitle || namesOnly(text) !== null) return null;
-  const { readings, text: citation } = readCitation(text.replace(/^see(?: also)?:?\s+/i, ''));
+  const { readings, text: citation } = readCitation(text.replace(/^see(?: also)?:?\s+/i, ''), { kind: 'list' });
   const [first, ...alternatives] = readings;
   const lead = first?.authors.length === 0 ? leadIn(text) : null;
   if (lead !== null) return { ...lead.lead, title: unquoted(lead.title), certainty: 'likely' };
@@ -54,7 +48,8 @@ export function readMarkedTitle(written: string): CitationReading {
   const only = namesOnly(text);
   if (only !== null && (only.names.length > 1 || only.hasMore)) return { ...plain, title: '', ...authorsOf(only) };
   const people = readNames(text);
-  if (people !== null && people.evidence >= 2 && isFollowedByTitle(text, people)) return withNamesFirst(text, people);
+  if (people !== null && people.evidence >= 2 && isFollowedByTitle(text, people))
+    return withNamesFirst(text, openingOf(text, people));
   const behind = namesBehindTitle(text);
   if (behind !== null && behind.evidence >= 2) return { ...behind.reading, title: unquoted(behind.reading.title) };
   const published = venueBehindTitle(text);

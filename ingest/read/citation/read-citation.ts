@@ -5,13 +5,13 @@
 
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { CitationReading } from '../entry/read-item.ts';
-import { withByline } from './byline.ts';
 import { chineseStandard } from './chinese-standard.ts';
 import { cleanCitation } from './clean-text.ts';
-import { groupBeforeTitle, isOrganization, withGroup } from './group-author.ts';
-import { isOnePiece, surelyVenue } from './journal-name.ts';
-import { type NameList, readNames } from './names.ts';
-import { isVenue, printIn, yearIn, yearPattern } from './publication.ts';
+import { groupBeforeTitle, isOrganization } from './group-author.ts';
+import type { NameList } from './names.ts';
+import { authorsOf, leadingNames, type Opening, readOpening, yearBehindNames } from './opening.ts';
+import { printIn, yearIn, yearPattern } from './publication.ts';
+import { taggedReading } from './tagger/tagged-reading.ts';
 import { readTail, type Tail } from './tail.ts';
 import { bareTitle, titleAndVenue, venueIn } from './title-end.ts';
 
@@ -24,44 +24,86 @@ export interface ReadCitation {
   readonly text: string;
 }
 
-const yearBehindNames = new RegExp(
-  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:[,/\\d][^()]{0,20}| ?\\[\\d{4}\\])?\\)(?: ?\\[\\d{4}\\])?|(${yearPattern})[a-z]?(?:,\\s+(?:Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec)\\p{Ll}{0,6}(?=[.:,]))?(?=[.:,]|\\s[-–—]\\s|\\s\\p{Lu})|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
-  'u',
-);
 const quoted =
   /“([^“”]{0,300}“[^“”]{2,100}”[^“”]{0,300})”|[“"„«]\s*([^“”"„«»]{4,400}?)\s*[”"»]|„([^“„]{4,400})“|(?<=[\s,])[»”]\s*([^“”«»]{4,400})[«”]|[「『]([^」』]{2,300})[」』]|``\s*(.{4,400}?)\s*''|(?<=\d[).,:]{1,2} )['―](.{8,400}?)['‖](?=[,.])|(?<=^|[\s,.:])[‘](.{8,400}?)[,.]?[’](?=[\s,.]|$)/u;
 const bookTitle = /《([^》]{2,300})》/u;
 /** Places behind which authors, venue or year may follow a title. */
 const titleEnds = /[,.?!;]\s+|\s[-–—]\s|\s(?=[(（])|\s(?=by\s\p{Lu})/gu;
-const trailingPreprint = /[ ,]{0,2}\[?arXiv:\S+(?: \[[\w.-]+\]+)?\.?$/;
 const fewestTitleLetters = 3;
 const mostEnds = 60;
 
 /** Characters; behind these stands no citation any more, and patterns take longer than in proportion. */
 const longestCitation = 5000;
 
-/** @param options.firstOnly skips the other readings where the first is certain, which halves the time */
-export function readCitation(raw: string, { firstOnly = false } = {}): ReadCitation {
+export interface CitationOptions {
+  /**
+   * `reference`: a printed reference, which the tagger reads first. `list`: a line of a list, which the grammar reads
+   * unless it opens with authors.
+   * `unknown`: either, or a title.
+   */
+  readonly kind?: 'reference' | 'list' | 'unknown';
+  /** Skips the other readings where the first is certain, which halves the time. */
+  readonly firstOnly?: boolean;
+}
+
+export function readCitation(raw: string, options: CitationOptions = {}): ReadCitation {
   const { text, identifiers, urls } = cleanCitation(raw.slice(0, longestCitation));
-  const readings = text === '' ? [nothing] : readingsOf(text, firstOnly);
+  const readings = text === '' ? [nothing] : readingsOf(text, options);
   return { readings: distinct(readings), identifiers, urls, text };
 }
 
 const nothing: CitationReading = { title: '', authors: [], year: null, venue: null, certainty: 'guess' };
 
-function readingsOf(text: string, firstOnly: boolean): CitationReading[] {
+function readingsOf(text: string, { kind = 'reference', firstOnly = false }: CitationOptions): CitationReading[] {
   const standard = chineseStandard(text);
   if (standard !== null) return [standard];
-  const names = withByline(text, readNames(text));
+  const names = leadingNames(text);
+  const opening = readOpening(text, names);
   const marked = markedTitle(text, names);
-  if (marked !== null) return [marked];
-  const known = names !== null && names.evidence > 0 && isFollowedByTitle(text, names) ? names : null;
-  const people = known === null ? null : withGroup(text, withoutJournal(text, known));
-  if (firstOnly && people !== null && people.evidence >= 2)
-    return [withoutTitle(text, people) ?? withNamesFirst(text, people)];
+  const isSure = opening !== null && opening.people.evidence >= 2;
+  const isListLine = (kind === 'list' && !isSure) || (kind !== 'reference' && !/\d\d/.test(text));
+  // The training data has no Chinese references.
+  const tagged = isListLine || /\p{Script=Han}/u.test(text) ? null : taggedReading(text, opening);
+  if (marked !== null) {
+    if (tagged === null || !tagged.title.includes(marked.title.replace(/\W+$/, ''))) return [marked];
+    // Quotes may be part of the title: '"Touch me!" On touch screens'.
+    const isLonger = letters(tagged.title) > letters(marked.title) + 8 && opening?.year != null;
+    return isLonger ? [tagged, marked] : [{ ...marked, venue: tagged.venue }];
+  }
+  if (tagged !== null && isSure && firstOnly) return [tagged];
+  const ruled = ruledReadings(text, opening);
+  if (tagged === null) return ruled;
+  return isSure || !prefersGrammar(text, ruled[0]!, tagged, kind) ? [tagged, ...ruled] : ruled;
+}
+
+/** The tagger has seen few web pages and no lines of lists, and expects authors before every title. */
+function prefersGrammar(
+  text: string,
+  ruled: CitationReading,
+  tagged: CitationReading,
+  kind: CitationOptions['kind'],
+): boolean {
+  const [start, taggedStart] = [text.indexOf(ruled.title), text.indexOf(tagged.title)];
+  if (ruled.year === null) return true;
+  // "Harbor Systems, Inc. Title"
+  if (start > 1)
+    return (
+      ruled.authors.length > 0 &&
+      tagged.title !== '' &&
+      taggedStart < start &&
+      (tagged.authors.length === 0 || isOrganization(ruled.authors[0]!))
+    );
+  if (tagged.authors.length === 0) return kind !== 'reference' || ruled.authors.length > 0;
+  // "Title. Authors. Venue Year"
+  const before = text.slice(0, taggedStart);
+  return kind !== 'reference' && !/\d{4}/.test(before) && (tagged.print === undefined || /\S$/.test(before));
+}
+
+/** The grammar's readings of a citation without quotes. */
+function ruledReadings(text: string, opening: Opening | null): CitationReading[] {
+  const people = opening?.people ?? null;
   const behind = namesBehindTitle(text);
-  const first =
-    people === null ? [] : [withoutTitle(text, people), withNamesFirst(text, people)].filter((each) => each !== null);
+  const first = opening === null ? [] : [withNamesFirst(text, opening)];
   const last = behind === null ? [] : [behind.reading];
   const grouped = titleFirst(text);
   const [group] = grouped.authors;
@@ -114,54 +156,14 @@ function markedTitle(text: string, names: NameList | null): CitationReading | nu
   };
 }
 
-/** "Wang, S.-C. J. Am. Chem. Soc.": the last J. begins the journal. */
-function withoutJournal(text: string, people: NameList): NameList {
-  const journal = /\sJ\.\s*$/.exec(text.slice(0, people.end));
-  if (journal === null || !/^\s*\p{Lu}\p{Ll}{1,9}\.\s/u.test(text.slice(people.end))) return people;
-  const last = people.names.at(-1)!.replace(/\sJ\.(?=\s)/, '');
-  return { ...people, names: [...people.names.slice(0, -1), last], end: journal.index };
-}
-
-export function withNamesFirst(text: string, people: NameList): CitationReading {
-  const { start, year } = afterNames(text, people);
+export function withNamesFirst(text: string, { people, end: start, year }: Opening): CitationReading {
   return { ...publishedTitle(text, start, year), ...authorsOf(people), certainty: 'likely' };
-}
-
-function afterNames(text: string, { end }: NameList): { readonly start: number; readonly year: number | null } {
-  const dated = yearBehindNames.exec(text.slice(end));
-  if (dated !== null) return { start: end + dated[0].length, year: toYear(dated[1] ?? dated[2]) };
-  return { start: end + /^[\s.,:;–—-]*/.exec(text.slice(end))![0].length, year: null };
 }
 
 function publishedTitle(text: string, start: number, year: number | null): CitationReading {
   const { title, venue, end } = titleAndVenue(text.slice(start));
   const rest = text.slice(start + end);
   return { title, authors: [], year: year ?? yearIn(rest, text), venue, ...printOf(rest) };
-}
-
-/**
- * Authors, journal, volume, page, year: chemistry and physics print no titles. Then one piece of text stands before the
- * numbers, and it is a venue.
- */
-function withoutTitle(text: string, people: NameList): CitationReading | null {
-  const { start, year } = afterNames(text, people);
-  const rest = text.slice(start).replace(trailingPreprint, '');
-  if (rest === '' && start < text.length)
-    return { title: '', ...authorsOf(people), year, venue: null, certainty: 'likely' };
-  // Each character fits one alternative only: otherwise a line of "vol. 1(vol. 1(" would take for ever.
-  const numbers = /(?:[\s,;:.()–—-]|\b(?:vol|no|pp?|pages?|art)\b|\b[A-Z]?\d+[A-Za-z]?\b)+$/i.exec(rest);
-  const print = numbers === null ? undefined : printIn(rest);
-  if (numbers === null) return null;
-  const venue = rest
-    .slice(0, numbers.index + (rest[numbers.index] === '.' ? 1 : 0))
-    .replace(/^in:?\s+/i, '')
-    .trim();
-  // No title stands directly before a volume and a page; before pages alone one may.
-  const isPlaced = print?.volume !== undefined && print.pages !== undefined;
-  const isNamed = print?.pages === undefined ? surelyVenue.test(venue) : isVenue(venue);
-  if (!isOnePiece(venue) || !(isPlaced || isNamed)) return null;
-  const found = { venue, ...(print === undefined ? {} : { print }), certainty: 'likely' } as const;
-  return { title: '', ...authorsOf(people), year: year ?? yearIn(rest, text), ...found };
 }
 
 /** "Title. Leslie Lamport. TOCS, 1998", "Title (2015), G. Hinton et al.", "Title by Jim Gray": all of the rest must fit. */
@@ -227,38 +229,9 @@ function titleFirst(text: string): CitationReading {
   };
 }
 
-/** A lone full name may be the title ("Amazon Web Services. http://…"): then nothing that reads like a title follows. */
-export function isFollowedByTitle(text: string, { end, evidence, hasMore, isSurnames }: NameList): boolean {
-  const rest = text.slice(end);
-  // "Anna Berg (Harbor Institute, UK)" is a person with an affiliation.
-  if (/^\s?\([^()]*\)?\W*$/.test(rest)) return false;
-  // "Guardians and Actions: Linguistic Support for …" is all title.
-  if (isSurnames && !hasMore && /^\s?:/.test(rest)) return false;
-  // Behind the full stop of an initial, a title may begin with anything: "1H NMR …", "‘Immunising’ physicians …".
-  if (evidence >= 3 && text[end - 1] === '.' && /^\s+(?:[^\p{Ll}\s]|[α-ω]|\p{Ll}+[-:\d\p{Lu}]).*\p{L}{3}/u.test(rest))
-    return true;
-  // A system's name may begin with a small letter: "bLSM: …", "f4: …".
-  if (!/^\s*(?:[.,:;(–—-]|\d{4})|^\s+(?:\p{Lu}|\p{Ll}{1,3}[\p{Lu}\d][\p{L}\d]*[:\s])/u.test(rest)) return false;
-  const words = rest.replace(/\b(?:19|20)\d\d\b/g, '').match(/\p{L}&?\p{L}+/gu) ?? [];
-  return words.length >= (evidence < 1 && !hasMore ? 2 : 1);
-}
-
-export function authorsOf(
-  people: Pick<NameList, 'names' | 'hasMore'> | Tail | null,
-): Pick<CitationReading, 'authors' | 'hasMoreAuthors'> {
-  if (people === null) return { authors: [] };
-  const [authors, hasMore] =
-    'names' in people ? [people.names, people.hasMore] : [people.authors, people.hasMoreAuthors];
-  return hasMore ? { authors, hasMoreAuthors: true } : { authors };
-}
-
 function printOf(rest: string): Pick<CitationReading, 'print'> {
   const print = printIn(rest);
   return print === undefined ? {} : { print };
-}
-
-function toYear(digits: string | undefined): number | null {
-  return digits === undefined ? null : Number(digits);
 }
 
 function letters(text: string): number {

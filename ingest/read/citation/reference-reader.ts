@@ -26,7 +26,7 @@ export class ReferenceReader {
   read(raw: string, italics: readonly string[] = []): ReadCitation {
     const dash = repeatedAuthors.exec(raw)?.[0];
     const rest = raw.slice(dash?.length).replace(/^\./, '');
-    const read = readCitation(dash === undefined ? raw : placeholder.printed + rest);
+    const read = readCitation(dash === undefined ? raw : placeholder.printed + rest, { kind: 'unknown' });
     const [first, ...others] = read.readings.map((reading) => (dash === undefined ? reading : this.#repeat(reading)));
     this.#previous = first!;
     const text = dash === undefined ? read.text : read.text.replace(placeholder.printed, first!.authors.join(', '));

@@ -57,7 +57,7 @@ function readDimensionsReference(text: string): CitedReference {
 }
 
 function readPrintedReference(raw: string): CitedReference {
-  const { readings, identifiers } = readCitation(raw);
+  const { readings, identifiers } = readCitation(raw, { firstOnly: true });
   const { title, authors, year, venue } = readings[0]!;
   return { raw, title: title || null, authors: authors.map((name) => ({ name })), year, venue, identifiers };
 }

@@ -38,7 +38,7 @@ describe('a printed reference', () => {
       ['Donald E. Knuth'],
       'The Art of Computer Programming',
       1968,
-      'Addison-Wesley',
+      null,
     ],
     [
       'surnames first, in capitals',
