@@ -41,7 +41,7 @@ describe('stemma backup and restore', () => {
     expect(await runCli(['restore', former], { home })).toMatchObject({ code: 0 });
     expect(await statsOf(home)).toEqual(after);
     expect(await search('understandable')).toBeGreaterThan(0);
-  }, 120_000);
+  });
 
   it('refuse a file that is there, the store itself, as all commands do, and what is no whole backup; nothing changes', async () => {
     const home = await homeWith('Paxos Made Simple');
@@ -71,5 +71,5 @@ describe('stemma backup and restore', () => {
     }
     expect(await statsOf(home)).toEqual(before);
     expect((await readdir(home)).sort()).toEqual(files);
-  }, 120_000);
+  });
 });

@@ -129,5 +129,5 @@ describe('stemma', () => {
       server.kill('SIGTERM');
     }
     expect(await new Promise((resolve) => server.once('close', resolve))).toBe(0);
-  }, 120_000);
+  });
 });

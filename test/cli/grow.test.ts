@@ -18,7 +18,7 @@ async function assistant(env) {
   return async (name, input) => (await client.callTool({ name, arguments: input })).structuredContent;
 }
 
-it('an assistant fetches a topic into an empty home, and plans it', { timeout: 120_000 }, async () => {
+it('an assistant fetches a topic into an empty home, and plans it', async () => {
   const mock = await startStandin({ corpus: buildCorpus(transport), holes: false, crowding: 0 });
   onTestFinished(mock.close);
   const call = await assistant({
@@ -33,7 +33,7 @@ it('an assistant fetches a topic into an empty home, and plans it', { timeout: 1
   expect(JSON.stringify(await call('plan', { of: 'optimal transport' }))).toContain(transport[0].title);
 });
 
-it('a title starts a graph, which an assistant and the command line then grow', { timeout: 120_000 }, async () => {
+it('a title starts a graph, which an assistant and the command line then grow', async () => {
   const corpus = fieldCorpus([madeUpWork(2, 2012, [], { display_name: title }), ...madeUpCiters(2, 9)]);
   const [home, mock] = [await temporaryFolder(), await startStandin({ corpus, holes: false, crowding: 0 })];
   onTestFinished(mock.close);

@@ -39,5 +39,5 @@ describe('stemma serve', () => {
     const { key } = items.at(-1).entry;
     const { changed } = await asked(`${url}api/lists/consensus/decisions`, { key, notAPaper: true });
     expect(changed).toMatchObject([{ before: { status: 'unresolved' }, entry: { key, status: 'not-a-paper' } }]);
-  }, 120_000);
+  });
 });

@@ -16,7 +16,7 @@ describeCorpus('plans from metadata alone', (path) => {
       path('fields', 'crispr', 'list.md'),
       { [jinek]: [deltcheva], [cong]: [jinek], Cas9: [jinek, gasiunas, cong] },
     ],
-  ])('have the sources and landmarks in a graph grown from %s', { timeout: 90_000 }, async (_, input, plans) => {
+  ])('have the sources and landmarks in a graph grown from %s', async (_, input, plans) => {
     const mock = await startCas9Field();
     onTestFinished(() => mock.close());
     const home = await temporaryFolder();

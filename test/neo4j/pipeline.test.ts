@@ -53,7 +53,7 @@ describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
     await driver.close();
   });
 
-  it('serves the same answers as from SQLite', { timeout: 120_000 }, async () => {
+  it('serves the same answers as from SQLite', async () => {
     const ask = async (env: Readonly<Record<string, string>>) => {
       const child = startCli(['serve', '--port', '0'], { home, env });
       try {

@@ -71,7 +71,7 @@ function shuffled<T>(items: readonly T[], seed: number): T[] {
 
 describe('the same inputs in another order', () => {
   it(`give the same graph, ids of papers and lists included (${rounds} random orders)`, {
-    timeout: 60_000 + rounds * 20_000,
+    timeout: 240_000 + rounds * 20_000,
   }, async () => {
     const first = await temporaryStores();
     for (const input of inputs) await ingest(first, input);

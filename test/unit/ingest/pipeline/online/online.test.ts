@@ -88,7 +88,7 @@ describe('a list against all hosts', () => {
     const offline = await run(home, { offline: true });
     expect(offline.asked).toBe(0);
     expect(await graphOf(offline.store)).toEqual(await graphOf(first.store));
-  }, 60_000);
+  });
 
   it('offline with nothing kept, nothing is asked, and that is said', async () => {
     const { report, asked } = await run(await newHome(), { offline: true });
@@ -114,7 +114,7 @@ describe('a list against all hosts', () => {
     const completed = await run(home);
     expect(completed.report.online.missing).toEqual([]);
     expect(await graphOf(completed.store)).toEqual(await graphOf(whole.store));
-  }, 60_000);
+  });
 
   it('a key stands in no file, no report and no log', async () => {
     const home = await newHome();
@@ -137,5 +137,5 @@ describe('a list against all hosts', () => {
     const { report } = await run(await newHome(), { key: 'wrong', onWarning: (message) => warnings.push(message) });
     expect(warnings.filter((message) => message.startsWith('openalex'))).toHaveLength(1);
     expect(report.lists[0]!.matched).toBeGreaterThan(30);
-  }, 60_000);
+  });
 });

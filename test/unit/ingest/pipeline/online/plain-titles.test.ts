@@ -64,7 +64,7 @@ describe('a list of 223 titles without links', () => {
       expect(new Set(evidence.tries?.flatMap(({ source }) => source ?? []))).toEqual(
         new Set(['crossref', 'openalex', 's2']),
       );
-  }, 120_000);
+  });
 
   it('loses no line silently when hosts fail', async () => {
     const { entries, missing } = await ingested({ seed: 7, rate: 0.1 });
@@ -76,5 +76,5 @@ describe('a list of 223 titles without links', () => {
         status !== 'matched' && !subjects.has(text) && (evidence.tries ?? []).length === 0 && !unknown.includes(text),
     );
     expect(silent).toEqual([]);
-  }, 120_000);
+  });
 });
