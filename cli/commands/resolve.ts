@@ -40,7 +40,10 @@ export async function resolveCommand(file: string, options: ResolveCommandOption
     const request = { text, name, library, sources, ...(format && { format }) };
     const { lines, online: parts } = await resolveLines(request, progress?.onEvent);
     progress?.stop();
-    const write = options.json === true ? (line: ResolvedLine) => JSON.stringify(line) : describeLine;
+    const write =
+      options.json === true
+        ? (line: ResolvedLine) => JSON.stringify(line)
+        : (line: ResolvedLine) => describeLine(line, online.offline);
     for (const line of lines) process.stdout.write(`${printable(write(line))}\n`);
     process.stderr.write(`${[summary(lines), ...describeOnline(parts, online)].join('\n')}\n`);
     if (parts.missing.length > 0) process.exitCode = exitCodes.partsMissing;
@@ -52,14 +55,17 @@ export async function resolveCommand(file: string, options: ResolveCommandOption
 }
 
 /** Fields with tabs between: line, status, id, paper, why; nothing stands where there is nothing. */
-function describeLine({ line, text, status, confidence, paper, foundIn, evidence }: ResolvedLine): string {
+function describeLine(
+  { line, text, status, confidence, paper, foundIn, evidence }: ResolvedLine,
+  isOffline: boolean,
+): string {
   if (paper === null) {
     const near = evidence.candidates.slice(0, 3).map(({ id, title, score }) => `${id} "${title}" ${score.toFixed(2)}`);
     const asked = [...new Set(evidence.tries?.flatMap(({ source }) => source ?? []))];
     const why = [
       describeRule(evidence.rule),
       ...(near.length === 0 ? [] : [`near: ${near.join('; ')}`]),
-      ...(asked.length === 0 ? [] : [`asked: ${asked.join(', ')}`]),
+      ...(asked.length === 0 ? [] : [`${isOffline ? 'offline, so not asked' : 'asked'}: ${asked.join(', ')}`]),
     ].join('; ');
     return [line, status, '-', text, why].join('\t');
   }

@@ -20,6 +20,7 @@ const terminalOptions: Partial<Record<QuestionName, () => Option[]>> = {
     new Option('--all', 'every paper of each theme, not only its best').implies({ themes: true }).conflicts('dense'),
   ],
   prerequisites: () => [new Option('--evidence', 'the counts behind each reason too')],
+  story: () => [new Option('--evidence', 'the counts behind each step too')],
   plan: () => [
     new Option('--known <file>', 'papers that you know already: one a line, or the read.json that the page keeps'),
     new Option(

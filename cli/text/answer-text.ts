@@ -89,7 +89,7 @@ export const namedTexts: Texts<QuestionAnswers> = {
   'most-cited': mostCitedInWords,
   path: pathsInWords,
   'main-path': mainPathInWords,
-  story: (answer) => withOpening(answer, storyInWords(answer)),
+  story: (answer, { evidence = false }) => withOpening(answer, storyInWords(answer, evidence)),
   compare: (answer) => withOpening(answer, comparisonInWords(answer)),
   systems: (answer) => withOpening(answer, systemsInWords(answer)),
   authors: authorsInWords,

@@ -3,6 +3,7 @@
 import { printable } from '../../app/printable.ts';
 import { someOf } from '../../graph/export/bibtex-report.ts';
 import { shorten } from '../../graph/index.ts';
+import { byExport, type ListGroup } from '../../graph/model/export-files.ts';
 import { foundInWords } from '../../graph/model/reading-list.ts';
 import { quoted } from '../../graph/model/topic.ts';
 import type { IngestReport } from '../../ingest/index.ts';
@@ -23,7 +24,7 @@ export function describeReport(report: IngestReport): string {
     ...describePdfs(report),
     ...describeKeys(report),
   );
-  for (const list of report.lists) lines.push(...describeList(list));
+  lines.push(...byExport(report.lists).flatMap(describeFiles));
   for (const { topic } of report.topics ?? []) lines.push(`What to read first: stemma plan ${quoted(topic)}`);
   return printable(`${lines.join('\n')}\n`);
 }
@@ -67,6 +68,17 @@ function describeLeft({ references, citations }: IngestReport['left']): string[]
       ];
 }
 
+/** The files of one export take one line, unless one of them has lines to speak of. */
+function describeFiles({ title, lists }: ListGroup<IngestReport['lists'][number]>): string[] {
+  if (lists.length === 1 || lists.some(({ needsYou, notAPaper }) => needsYou.length + notAPaper > 0)) {
+    return lists.flatMap(describeList);
+  }
+  const sum = (key: 'matched' | 'scholarly'): number => lists.reduce((total, list) => total + list[key], 0);
+  return [
+    `${title} (${lists.length} files): ${foundInWords({ matched: sum('matched'), scholarly: sum('scholarly') })}.`,
+  ];
+}
+
 function describeList(list: IngestReport['lists'][number]): string[] {
   const { needsYou } = list;
   const found = `${list.title}: ${foundInWords(list)}`;
@@ -86,12 +98,12 @@ function describeList(list: IngestReport['lists'][number]): string[] {
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  'nothing-similar': 'no source knows a similar title',
+  'nothing-similar': 'no similar title was found',
   'nothing-sure': 'only distantly similar titles are known',
   'similar-title': 'a similar title is known; is it meant?',
   'short-name': 'the name means several papers',
   'no-title': 'the line gives no title',
-  'unknown-identifier': 'no source knows this identifier',
+  'unknown-identifier': 'this identifier was not found',
 };
 
 /** A rule's letter, or what it comes to where that can be said in words. */

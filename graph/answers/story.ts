@@ -11,7 +11,13 @@ export const story = z
     opening,
     papers: z.array(paper).describe('Oldest first; empty if no citation joins the papers of the subject'),
     main: z.array(z.string()).describe('Ids of the main path, oldest first; the other papers lie on key routes'),
-    steps: z.array(step).describe('The citations that join the papers, each with its reason'),
+    steps: z
+      .array(
+        step.extend({
+          evidence: z.string().exactOptional().describe('Where `takes` is unknown: the counts that speak for the step'),
+        }),
+      )
+      .describe('The citations that join the papers, each with its reason'),
     among: z.int().describe('How many papers the story was chosen from'),
     completeness,
     scope: scopeIfAny,

@@ -34,7 +34,11 @@ export type Subject = Answer<typeof subject>;
 /** Where a paper stands in the family tree of a plan. */
 const descent = {
   parent: z.string().nullable().describe('Id of the paper of `stages` or `basis` that it comes from'),
-  takes: z.string().nullable().describe('What it takes from that paper, or else what speaks for it'),
+  takes: z.string().nullable().describe('What it takes from that paper, or else the same as `evidence`'),
+  evidence: z
+    .string()
+    .exactOptional()
+    .describe('Where it is unknown what it takes: the counts that speak for the link'),
 };
 
 const material = z.strictObject({

@@ -21,6 +21,14 @@ export function pictureTitle(paper: Labeled): string {
   return title;
 }
 
+/** Rewrites a sentence of an answer so that it calls its papers as the picture does. */
+export function withPictureLabels(sentence: string, papers: readonly Labeled[]): string {
+  const lettered = papers
+    .filter((paper) => paper.label !== undefined)
+    .sort((a, b) => b.label!.length - a.label!.length);
+  return lettered.reduce((text, paper) => text.replaceAll(paper.label!, () => pictureLabel(paper)), sentence);
+}
+
 /** Whether labels alone say what the papers are about. */
 export function haveShortNames(papers: readonly Labeled[]): boolean {
   return 2 * papers.filter(({ shortName }) => shortName !== undefined).length > papers.length;
@@ -37,7 +45,7 @@ export function starsTell(
 ): boolean {
   const listed = papers.filter((each) => each.listed === true).length;
   const others = papers.filter((each) => each.listed !== true && each.paper.status !== 'stub').length;
-  return listed < 5 || 9 * others > listed;
+  return 9 * others > listed;
 }
 
 /** The label of each paper, by id. */

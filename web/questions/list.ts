@@ -35,6 +35,7 @@ export const listKind: Kind<ListQuestion, ListAnswer> = {
     const [readingList, words] = [query.get('list'), query.get('ask')];
     if (subject !== null) return listOf({ subject }, drawn);
     if (words !== null && words !== '') return listOf({ words }, drawn);
+    if (query.has('files')) return listOf({ files: query.get('files')! }, drawn);
     if (query.has('read')) return listOf('read', drawn);
     if (readingList === null) return null;
     const beside = query.get('beside') ?? '';
@@ -59,6 +60,7 @@ function partsOf(of: ListSource): AddressParts {
   if (of === 'everything') return [['list', '']];
   if (of === 'read') return [['read', '']];
   if ('subject' in of) return [['subject', of.subject]];
+  if ('files' in of) return [['files', of.files]];
   if ('words' in of) return [['ask', of.words]];
   return [['list', of.readingList], ...(of.beside === undefined ? [] : [['beside', of.beside] as const])];
 }

@@ -1,12 +1,14 @@
 /** Where the papers of a list come from: one shape for subjects, reading lists and answers to questions in words. */
 
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
+import { byExport } from '../../graph/model/export-files.ts';
 import { summaryInList } from '../../graph/model/summary.ts';
 import type {
   Answered,
   Api,
   Cluster,
   ComparedLists,
+  ListSummary,
   ListWithEntries,
   MostCitedAnswer,
   Paper,
@@ -16,10 +18,11 @@ import type { Answer } from '../state/answer.ts';
 import { clusterName } from '../state/belonging.ts';
 import { mostPapers } from './field.ts';
 
-/** The number of a subject, the id of a reading list, beside another one or alone, a question in words, what the reader has read, or everything. */
+/** The number of a subject, the id of a reading list, beside another one or alone, the name that the files of an export share, a question in words, what the reader has read, or everything. */
 export type ListSource =
   | { readonly subject: number }
   | { readonly readingList: string; readonly beside?: string }
+  | { readonly files: string }
   | { readonly words: string }
   | 'read'
   | 'everything';
@@ -43,6 +46,8 @@ export interface PaperGroups {
   readonly opening?: SystemsAnswer['opening'] | undefined;
   /** Only of a reading list. */
   readonly readingList: ListWithEntries | null;
+  /** Only of an export: the lists of its files. */
+  readonly files?: readonly ListSummary[];
   /** What a study plan can be asked for; only of a subject. */
   readonly topic: string | null;
   /** Papers of a subject that is too large to be listed whole. */
@@ -65,13 +70,16 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
     return { name: 'Papers that you have read', groups: [group(read)], ...nothingElse };
   }
   if ('words' in of) return answerGroups(await api.ask(of.words, abort));
+  if ('files' in of) {
+    const files = byExport(await api.lists(abort)).find(({ title }) => title === of.files)?.lists ?? [];
+    const lists = await Promise.all(files.map(({ id }) => api.list(id, abort)));
+    return { name: of.files, groups: [group(papersIn(lists))], ...nothingElse, files };
+  }
   if ('readingList' in of) {
     const { beside } = of;
     if (beside !== undefined) return besideEachOther(await api.compareLists(of.readingList, beside, abort));
     const readingList = await api.list(of.readingList, abort);
-    const papers = readingList.items.flatMap(({ paper, papers: several }) => several ?? paper ?? []);
-    const distinct = [...new Map(papers.map((paper) => [paper.id, paper])).values()];
-    return { name: readingList.title, groups: [group(distinct)], ...nothingElse, readingList };
+    return { name: readingList.title, groups: [group(papersIn([readingList]))], ...nothingElse, readingList };
   }
   const cluster = (await api.clusters(abort)).find(({ number }) => number === of.subject);
   if (cluster === undefined) return { name: 'This cluster is gone', groups: [], ...nothingElse };
@@ -86,6 +94,11 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
     topic: cluster.terms[0] ?? null,
     total: cluster.recorded,
   };
+}
+
+function papersIn(lists: readonly ListWithEntries[]): Paper[] {
+  const papers = lists.flatMap(({ items }) => items).flatMap(({ paper, papers: several }) => several ?? paper ?? []);
+  return [...new Map(papers.map((paper) => [paper.id, paper])).values()];
 }
 
 function besideEachOther({ first, second, shared, onlyFirst, onlySecond, neither }: ComparedLists): PaperGroups {

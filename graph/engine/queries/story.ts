@@ -68,7 +68,7 @@ export async function storyOf(
     const step = stepInWords(citation, labels);
     // The sentence states the mentions already.
     const measured = measuredReason(graph, facts, [citing, cited], { ...score, mentions: 0 });
-    return [step.takes !== null || measured === 'cites it' ? step : { ...step, says: `${step.says}; ${measured}` }];
+    return [step.takes !== null || measured === 'cites it' ? step : { ...step, evidence: measured }];
   });
   return {
     of,

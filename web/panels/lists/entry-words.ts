@@ -24,11 +24,11 @@ export function entryStatus({ status, kind, decidedBy }: Pick<Entry, 'status' | 
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  'nothing-similar': 'no source knows a similar title',
+  'nothing-similar': 'no similar title was found',
   'nothing-sure': 'only distantly similar titles are known',
   'similar-title': 'a similar title is known; is it meant?',
   'short-name': 'the name means several papers',
-  'unknown-identifier': 'no source knows this identifier',
+  'unknown-identifier': 'this identifier was not found',
   'no-title': 'the line gives no title',
   'earlier-version': 'an earlier version of Stemma matched it',
   'known-link': 'its link is known to lead to this paper',

@@ -1,6 +1,8 @@
 /** The subjects of the field with their key papers, and the ways to everything as a list. */
 
-import { pictureLabel } from '../../../graph/layout/picture-labels.ts';
+import { haveShortNames, pictureLabel } from '../../../graph/layout/picture-labels.ts';
+import { byExport } from '../../../graph/model/export-files.ts';
+import type { Cluster } from '../../api/client.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
@@ -15,14 +17,17 @@ import { count } from '../../state/paper-words.ts';
 import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
 
+const shownParts = 5;
+
 export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
   const { clusters, clustersSettled, lists, papersRead, actions } = useExplorer();
   const slots = clusterSlots(clusters.value);
+  const shownLists = byExport(lists.value);
   const total = answer.truncated?.total ?? answer.papers.length;
   const ask = (of: Parameters<typeof listOf>[0]) => actions.ask(listOf(of, question.papers));
   return (
     <>
-      <Heading>{lists.value.length === 1 ? lists.value[0]!.title : 'The whole field'}</Heading>
+      <Heading>{shownLists.length === 1 ? shownLists[0]!.title : 'The whole field'}</Heading>
       <p class="muted">{whatIsDrawn(answer, total, clusters.value.length)}</p>
       {!clustersSettled.value && <p class="muted">Looking for clusters …</p>}
       <ul class="subjects">
@@ -36,7 +41,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
               />
               <b>{clusterName(cluster)}</b>
               <span class="muted">{printNumber(cluster.recorded)}</span>
-              <span class="subject-papers muted">{cluster.keyPapers.map(pictureLabel).join(', ')}</span>
+              <span class="subject-papers muted">{contentsOf(cluster)}</span>
             </button>
           </li>
         ))}
@@ -66,15 +71,31 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
             {count(papersRead.value.size, 'paper')} that you have read
           </button>
         )}
-        {lists.value.map(({ id, title }) => (
-          <button key={id} type="button" class="link-button" dir="auto" onClick={() => ask({ readingList: id })}>
+        {shownLists.map(({ title, lists: files }) => (
+          <button
+            key={files[0]!.id}
+            type="button"
+            class="link-button"
+            dir="auto"
+            onClick={() => ask(files.length > 1 ? { files: title } : { readingList: files[0]!.id })}
+          >
             Reading list: {title}
+            {files.length > 1 && ` (${files.length} files)`}
           </button>
         ))}
       </p>
       <FieldJobs />
     </>
   );
+}
+
+/** Key papers say what a cluster holds only if they have short names. Else the names of its parts do. */
+function contentsOf({ keyPapers, parts }: Cluster): string {
+  const names =
+    haveShortNames(keyPapers) || parts.length < 2
+      ? keyPapers.map(pictureLabel)
+      : parts.slice(0, shownParts).map(({ terms }) => terms[0]);
+  return [...new Set(names)].join(', ');
 }
 
 /** What lanes and places mean, where there are any. */

@@ -8,7 +8,7 @@ import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { SystemItself, SystemList } from '../../panels/system-list.tsx';
-import type { ListQuestion } from '../../questions/list.ts';
+import { type ListQuestion, listOf } from '../../questions/list.ts';
 import type { ListAnswer } from '../../questions/load-list.ts';
 import { mostCitedOf } from '../../questions/most-cited.ts';
 import { planOf } from '../../questions/plan.ts';
@@ -47,6 +47,24 @@ export function ListBody({ question, answer }: Shown<ListQuestion, ListAnswer>) 
       </p>
       {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}
       {readingList !== null && <ReadingList list={readingList} />}
+      {answer.files !== undefined && (
+        <details>
+          <summary>{count(answer.files.length, 'file')}</summary>
+          <p class="field-lists">
+            {answer.files.map(({ id, title }) => (
+              <button
+                key={id}
+                type="button"
+                class="link-button"
+                dir="auto"
+                onClick={() => actions.ask(listOf({ readingList: id }, question.drawn))}
+              >
+                {title}
+              </button>
+            ))}
+          </p>
+        </details>
+      )}
       {system !== null && <SystemItself system={system} />}
       {system !== null && systems.length > 0 && <h3>Built on it</h3>}
       {systems.length > 0 && <SystemList systems={systems} />}

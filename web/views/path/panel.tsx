@@ -1,6 +1,7 @@
 /** The ways from one paper to another: the chosen one paper by paper, the others by name. */
+
 import { useEffect } from 'preact/hooks';
-import { pictureLabel, pictureLabels } from '../../../graph/layout/picture-labels.ts';
+import { pictureLabel, pictureLabels, pictureTitle, withPictureLabels } from '../../../graph/layout/picture-labels.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Paper, PathsAnswer } from '../../api/client.ts';
 import { usePaperColor } from '../../drawing/paper-color.ts';
@@ -105,7 +106,9 @@ function Way({ way, at, answer, labels }: WayProps) {
       >
         <b dir="auto">{wayName(way, answer, labels)}</b>
         <span class="muted">{count(way.length, 'paper')}</span>
-        {!isChosen && <span class="way-says muted">{last?.takes ?? last?.says}</span>}
+        {!isChosen && (
+          <span class="way-says muted">{last?.takes ?? withPictureLabels(last?.says ?? '', answer.papers)}</span>
+        )}
       </button>
       {isChosen && (
         <>
@@ -138,7 +141,7 @@ function WayPaper({ paper, name }: { readonly paper: Paper; readonly name: strin
       onMouseLeave={() => actions.hover(null)}
     >
       <button type="button" class="paper-button" dir="auto" onClick={() => actions.openPaper(paper.id)}>
-        <b>{name}</b> <span class="muted">{paper.year}</span>
+        <b>{name}</b> <span class="muted">{name.endsWith(` ${paper.year}`) ? pictureTitle(paper) : paper.year}</span>
       </button>
       {paper.adds !== undefined && <p dir="auto">{summaryInList(paper)}</p>}
     </li>

@@ -1,5 +1,5 @@
 /** The ways from one paper to another, time from left to right; on a phone from top to bottom. */
-import { pictureLabels, pictureTitle } from '../../../graph/layout/picture-labels.ts';
+import { pictureLabels, pictureTitle, withPictureLabels } from '../../../graph/layout/picture-labels.ts';
 import type { PathsAnswer } from '../../api/client.ts';
 import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
 import { measureText } from '../../drawing/measure.ts';
@@ -35,7 +35,7 @@ export function PathPicture({ question, answer }: Shown<PathQuestion, PathsAnswe
   );
 }
 
-const waysLegend = 'Older on the left. Under each line: what the newer paper took from the older one.';
+const waysLegend = 'Older on the left. Under each line: how the newer paper follows from the older one.';
 const nearLegend = ' Between them: papers that cite both, or that both cite.';
 
 /** Chains with one paper in the middle that both have to do with. */
@@ -60,7 +60,7 @@ function sceneOf(answer: PathsAnswer, chains: readonly (readonly string[])[], si
       },
       stepOf: (newer, older) => {
         const { says = '', takes = null } = steps.get(`${newer} ${older}`) ?? {};
-        return { says: takes === null ? says : `${says}:`, takes: takes ?? '' };
+        return { says: `${withPictureLabels(says, answer.papers)}${takes === null ? '' : ':'}`, takes: takes ?? '' };
       },
     },
     { ...size, measureName: measureText(15, 600), measureNote: measureText(13) },

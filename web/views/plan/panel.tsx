@@ -1,4 +1,5 @@
 /** The plan as a sentence whose parts can be changed, how far the reader is, its papers in order, and ways to take it along. */
+import { starsTell } from '../../../graph/layout/picture-labels.ts';
 import { missingTitlesNote } from '../../../graph/model/coverage.ts';
 import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
@@ -19,6 +20,7 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
   const progress = planProgress(answer, new Set(papersRead.value.keys()));
   const places = readingPlaces(answer);
   const labels = planLabels(answer);
+  const hasStars = starsTell(answer.stages.flatMap(({ papers }) => papers));
   const titles = missingTitlesNote(answer.stages);
   return (
     <>
@@ -51,6 +53,7 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
                 label={labels.get(each.paper.id)!}
                 place={places.get(each.paper.id)!}
                 isNext={each.paper.id === progress.next}
+                hasStars={hasStars}
               />
             ))}
           </ol>

@@ -12,11 +12,18 @@ import { planLabels, planProgress, readingPlaces } from './plan-progress.ts';
 
 export function PlanPicture({ answer }: Shown<PlanQuestion, Plan>) {
   const hasBasis = answer.basis.length > 0;
-  const hasTakes = answer.stages.some(({ papers }) => papers.some(({ paper, takes }) => paper.shortName && takes));
+  const hasTakes = answer.stages.some(({ papers }) => papers.some((each) => takenBy(each) !== null));
+  const hasLines = hasBasis || answer.stages.some(({ papers }) => papers.some(({ parent }) => parent !== null));
+  const legend = [
+    'Numbers: the order to read in.',
+    hasBasis && 'Small rings: not in the plan, but it rests on them.',
+    hasLines && 'A line comes from the paper that this one builds on most.',
+    hasTakes && 'Under a short name: what the paper takes from there, or else its title.',
+  ];
   return (
     <Drawing
       label={`Study plan for ${answer.goal.text}, as a family tree`}
-      legend={`Numbers: the order to read in. ${hasBasis ? 'Small rings: not in the plan, but it rests on them. ' : ''}A line comes from the paper that this one builds on most.${hasTakes ? ' Under a short name: what the paper takes from there.' : ''}`}
+      legend={legend.filter((part) => part !== false).join(' ')}
       draw={(size) => {
         const scene = sceneOf(answer, size);
         return { ...scene, shapes: <Shapes plan={answer} scene={scene} isNarrow={size.width < narrowBelow} /> };
@@ -25,12 +32,18 @@ export function PlanPicture({ answer }: Shown<PlanQuestion, Plan>) {
   );
 }
 
+/** What a paper with a short name takes from its parent, if that is known. Counts are no such thing. */
+function takenBy({ paper, takes, evidence }: Plan['basis'][number]): string | null {
+  return paper.shortName === undefined || evidence !== undefined ? null : takes;
+}
+
 function sceneOf({ stages, basis }: Plan, size: Size): PlanScene {
   const isNarrow = size.width < narrowBelow;
   const labels = planLabels({ stages, basis });
   const planned = readingPlaces({ stages });
-  const toPaper = ({ paper, parent, takes }: Plan['basis'][number]): PlanPaper => {
-    const note = (paper.shortName === undefined ? '' : takes) || pictureTitle(paper);
+  const toPaper = (each: Plan['basis'][number]): PlanPaper => {
+    const { paper, parent } = each;
+    const note = takenBy(each) ?? pictureTitle(paper);
     return { id: paper.id, year: paper.year, parent, name: labels.get(paper.id)!, note };
   };
   const easier = (id: string | undefined) =>

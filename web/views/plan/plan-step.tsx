@@ -1,8 +1,9 @@
 /** One paper of a plan: what was read takes one line, the next one has the buttons. */
+import { pictureTitle } from '../../../graph/layout/picture-labels.ts';
 import { materialInWords } from '../../../graph/model/reasons-in-words.ts';
 import { ListedMark } from '../../panels/listed-mark.tsx';
 import { useExplorer } from '../../state/context.ts';
-import { titleBeside, webAddress } from '../../state/paper-words.ts';
+import { webAddress } from '../../state/paper-words.ts';
 import { inHours, type Material, type PlannedPaper } from './plan-progress.ts';
 
 interface Props {
@@ -10,14 +11,15 @@ interface Props {
   readonly label: string;
   readonly place: number;
   readonly isNext: boolean;
+  readonly hasStars: boolean;
 }
 
-export function PlanStep({ planned, label, place, isNext }: Props) {
+export function PlanStep({ planned, label, place, isNext, hasStars }: Props) {
   const { papersRead, hovered, actions } = useExplorer();
   const { paper, hours, why, companions } = planned;
   const isRead = papersRead.value.has(paper.id);
   const name = label.includes('…') ? paper.title : label;
-  const more = titleBeside(paper, name);
+  const more = label.includes('…') ? '' : pictureTitle(paper);
   const state = isRead ? 'is-read' : isNext ? 'is-next' : '';
   return (
     <li
@@ -40,7 +42,7 @@ export function PlanStep({ planned, label, place, isNext }: Props) {
         <b>{name}</b> {(isRead || paper.shortName === undefined) && more}
       </button>
       <span class="plan-hours muted">
-        {planned.listed && <ListedMark />}
+        {hasStars && planned.listed && <ListedMark />}
         {isNext && <b class="plan-next">Next</b>}
         {isNext && ' · '}
         {inHours(hours)}

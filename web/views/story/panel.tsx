@@ -14,16 +14,11 @@ import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
 import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
-import { reasonsOf } from './reasons.ts';
 
 export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
   const { actions, clusters } = useExplorer();
   const ids = answer.papers.map(({ id }) => id);
-  const papers = answer.papers.map((paper) => ({
-    paper,
-    // The picture has the steps; they stand here only for a paper without a summary.
-    says: summaryInList(paper) ?? reasonsOf(answer, paper.id)[0] ?? null,
-  }));
+  const papers = answer.papers.map((paper) => ({ paper, says: summaryInList(paper) ?? null }));
   const others = clusters.value.filter(({ number }) => number !== question.of);
   return (
     <>

@@ -9,7 +9,7 @@ import { storyLanes, storyLayout } from '../../layouts/story-layout.ts';
 import { cutText, wrapText } from '../../layouts/wrap-text.ts';
 import { type StoryQuestion, storyKind } from '../../questions/story.ts';
 import type { Shown } from '../../state/question.ts';
-import { reasonsOf } from './reasons.ts';
+import { evidenceOf, reasonsOf } from './reasons.ts';
 import './story.css';
 
 const lineHeight = 17;
@@ -53,6 +53,7 @@ function draw(story: Story, { width, height }: Size, colorOf: (id: string) => st
         const { x, y } = scene.marks.get(id)!;
         return (
           <PaperShape key={id} id={id}>
+            <title>{evidenceOf(story, id)}</title>
             <text x={left - 46} y={y + 4} class="note">
               {year}
             </text>

@@ -31,12 +31,14 @@ export class PlanOrigins {
     return new PlanOrigins(plan, new Map(taken));
   }
 
-  of(paper: number): Pick<Plan['basis'][number], 'parent' | 'takes'> {
+  of(paper: number): Pick<Plan['basis'][number], 'parent' | 'takes' | 'evidence'> {
     const { graph, facts, papers, tree } = this.#plan;
     const origin = tree.origins.get(paper);
     if (origin === undefined) return { parent: null, takes: null };
     const parent = papers.id(origin.parent);
     const stated = this.#taken.get(`${papers.id(paper)} ${parent}`);
-    return { parent, takes: stated ?? measuredReason(graph, facts, [paper, origin.parent], origin.score) };
+    if (stated !== undefined) return { parent, takes: stated };
+    const evidence = measuredReason(graph, facts, [paper, origin.parent], origin.score);
+    return { parent, takes: evidence, evidence };
   }
 }

@@ -166,7 +166,7 @@ describe('words about a line of a list', () => {
   const evidence = { rule: 'nothing-similar', query: '', candidates: [] };
   it('give the reason that decided', () => {
     const line = { kind: 'paper', kindReason: '', evidence, decidedBy: 'rule', status: 'unresolved' } as const;
-    expect(entryReason(line)).toBe('no source knows a similar title');
+    expect(entryReason(line)).toBe('no similar title was found');
     expect(entryReason({ ...line, decidedBy: 'person' })).toBe('decided by you');
     const video = { ...line, status: 'not-a-paper', kind: 'video', kindReason: 'host youtube.com' } as const;
     expect(entryReason(video)).toBe('reason: host youtube.com');
