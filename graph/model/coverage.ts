@@ -1,5 +1,7 @@
 /** How much of the literature around a paper the graph holds, in words that terminal, page and assistants share. */
+
 import type { PaperCounts, ReferencesStatus } from './paper.ts';
+import { printNumber } from './print-number.ts';
 
 export interface Covered {
   readonly counts: PaperCounts & { readonly worldwide?: number };
@@ -27,7 +29,7 @@ export function citersHere({ counts: { citations, worldwide } }: Covered): strin
     return citations === 0 ? 'Citing papers have not been fetched.' : `${here}; there may be more.`;
   if (worldwide <= citations)
     return citations === 0 ? 'The sources know no paper that cites it.' : `${here}; the sources count no more.`;
-  return `${citations.toLocaleString('en')} of ${counted(worldwide, 'citing paper')} ${citations === 1 ? 'is' : 'are'} here.`;
+  return `${printNumber(citations)} of ${counted(worldwide, 'citing paper')} ${citations === 1 ? 'is' : 'are'} here.`;
 }
 
 export function referencesHere({ counts: { references }, referencesStatus }: Covered): string {
@@ -76,7 +78,7 @@ export function updateInWords({ since, checked, unchecked, gained, newPapers }: 
 }
 
 function counted(number: number, noun: string): string {
-  return `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+  return `${printNumber(number)} ${noun}${number === 1 ? '' : 's'}`;
 }
 
 /** Says whose references a ranking of works has counted. */
@@ -88,7 +90,7 @@ export function countedAmong({
   readonly counted: number | null;
 }): string {
   if (of === undefined || counted === null) return 'Counted in the references of all papers of this graph.';
-  const papers = `${counted.toLocaleString('en')} ${counted === 1 ? 'paper' : 'papers'}`;
+  const papers = `${printNumber(counted)} ${counted === 1 ? 'paper' : 'papers'}`;
   if (of.kind === 'topic') return `Counted in the references of ${papers} on ${of.text}.`;
   return `Counted in the references of ${papers}${of.kind === 'section' ? ` of ${of.text}` : `: ${of.text} and those that cite it`}.`;
 }

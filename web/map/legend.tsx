@@ -1,10 +1,10 @@
 /** Under the map: what colors, marks and lines mean now, how much is drawn, and the buttons that zoom. */
 
+import { printNumber } from '../../graph/model/print-number.ts';
 import { slotColor } from '../layouts/cluster-slots.ts';
 import { isTree } from '../layouts/scene.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
-import { printNumber } from '../state/print-number.ts';
 import { colorEntries, legendEntries } from './legend-entries.ts';
 import type { MapModel } from './map-model.ts';
 import type { MapView } from './map-view.ts';

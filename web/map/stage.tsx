@@ -35,11 +35,13 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
   asked.current = question;
   const shown = useRef(answer);
   shown.current = answer;
+  // Themes have colors of their own, so their picture neither waits for the clusters nor is made again when they come.
+  const usesClusters = answer.themes === undefined;
+  const waitsForColors = usesClusters && isPatient.value && !clustersSettled.value;
   const model = useMemo((): MapModel | null => {
-    const waitsForColors = answer.themes === undefined && isPatient.value && !clustersSettled.value;
     if (size.value === null || waitsForColors) return null;
     return makeModel({ answer, clusters: clusters.value, clusterOf: clusterOf.value, size: size.value });
-  }, [answer, clusters.value, clustersSettled.value || !isPatient.value, size.value]);
+  }, [answer, usesClusters && clusters.value, waitsForColors, size.value]);
   useEffect(() => {
     const timer = setTimeout(() => {
       isPatient.value = false;

@@ -2,7 +2,7 @@
 import { paperWeights } from '../../graph/layout/stemma-rows.ts';
 import { outlineLayout } from '../layouts/outline-layout.ts';
 import type { Scene, StageSize } from '../layouts/scene.ts';
-import { labelOffset, type StemmaInput, stemmaLayout, stemmaRadius } from '../layouts/stemma-layout.ts';
+import { labelOffset, type StemmaInput, stemmaLayout } from '../layouts/stemma-layout.ts';
 import { themeLayout } from '../layouts/theme-layout.ts';
 import { minTitleRoom, roomInTree } from '../layouts/title-room.ts';
 import { cutText } from '../layouts/wrap-text.ts';
@@ -21,9 +21,15 @@ export function treePicture(
   looks: MapModel['looks'],
   size: StageSize,
 ): Pick<MapModel, 'scene' | 'looks'> {
-  const inputs = inputsOf(answer, looks);
+  const measureLabel = measureIn(fontOf(treeFontSize, true));
+  const labelWidth = (id: string): number => {
+    const { label, suffix } = looks.get(id)!;
+    return measureLabel(suffix === '' ? label : `${label} ${suffix}`) + 2;
+  };
+  // Themes give each paper a row and draw few of them, so only those are measured.
+  const inputs = inputsOf(answer, looks, answer.themes === undefined ? labelWidth : () => 0);
   const scene = sceneOf(kind, answer, inputs, size);
-  const taken = new Map(inputs.map((each) => [each.id, stemmaRadius(each) + labelOffset + each.labelWidth]));
+  const taken = new Map(scene.nodes.map(({ id, radius }) => [id, radius + labelOffset + labelWidth(id)]));
   const measure = measureIn(fontOf(treeFontSize));
   const isNamed = new Set(answer.papers.flatMap(({ paper }) => (paper.shortName === undefined ? [] : paper.id)));
   const titled = new Map(looks);
@@ -51,12 +57,11 @@ function sceneOf(
   return stemmaLayout(inputs, { ...size, marginTop, marginSide: 16, leastRow: 17, greatestRow: 27 });
 }
 
-function inputsOf(answer: Answer, looks: MapModel['looks']): StemmaInput[] {
-  const measure = measureIn(fontOf(treeFontSize, true));
+function inputsOf(answer: Answer, looks: MapModel['looks'], labelWidth: (id: string) => number): StemmaInput[] {
   const rootYear = answer.papers.find(({ side }) => side === 'root')?.paper.year ?? null;
   const weights = paperWeights(answer.papers, answer.citations);
   return answer.papers.map(({ paper, side, parent, isSystem }): StemmaInput => {
-    const { label, suffix, importance } = looks.get(paper.id)!;
+    const { importance } = looks.get(paper.id)!;
     return {
       id: paper.id,
       // Some systems took an idea up years after they began.
@@ -65,7 +70,7 @@ function inputsOf(answer: Answer, looks: MapModel['looks']): StemmaInput[] {
       parent,
       weight: weights.get(paper.id)!,
       citations: isSystem === true ? Math.max(importance, leastOfSystem) : importance,
-      labelWidth: measure(suffix === '' ? label : `${label} ${suffix}`) + 2,
+      labelWidth: labelWidth(paper.id),
     };
   });
 }

@@ -1,8 +1,8 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { nameInTitle } from '../../graph/model/paper-label.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import type { Paper, PaperDetails, Plan } from '../api/client.ts';
-import { printNumber } from './print-number.ts';
 
 /** The short name where there is one, else the title. */
 export function calledName({ shortName, title, id }: Pick<Paper, 'shortName' | 'title' | 'id'>): string {

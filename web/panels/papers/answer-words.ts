@@ -1,8 +1,8 @@
 /** How large an answer is and how much it rests on, in words. Pure. */
 import { missingTitlesNote } from '../../../graph/model/coverage.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Answer } from '../../state/answer.ts';
 import { count } from '../../state/paper-words.ts';
-import { printNumber } from '../../state/print-number.ts';
 import { isSystemId } from '../../state/system-id.ts';
 
 /** The roots of a tree are not counted, since they were asked. */
@@ -31,7 +31,7 @@ export function leftOutAsPassing(answer: Answer): string | null {
 
 /** Which reference lists and titles the answer lacks; null when it has all. */
 export function provisional(answer: Answer): string | null {
-  return [knownReferences(answer), missingTitlesNote(answer)].filter(Boolean).join(' ') || null;
+  return [knownReferences(answer), missingTitlesNote(answer.papers)].filter(Boolean).join(' ') || null;
 }
 
 function knownReferences({ completeness }: Answer): string | null {

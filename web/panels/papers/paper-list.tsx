@@ -5,10 +5,10 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { pictureLabel, pictureTitle, starsTell } from '../../../graph/layout/picture-labels.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, titleBeside } from '../../state/paper-words.ts';
-import { printNumber } from '../../state/print-number.ts';
 import { ListedMark } from '../listed-mark.tsx';
 import { type Quoted, QuoteLink } from '../paper/pdf-links.tsx';
 import { ClusterDot } from './cluster-dot.tsx';

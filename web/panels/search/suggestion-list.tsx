@@ -1,8 +1,8 @@
 /** The list under the search box. The input keeps the focus and has the keys. */
 
+import { printNumber } from '../../../graph/model/print-number.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, factsLine } from '../../state/paper-words.ts';
-import { printNumber } from '../../state/print-number.ts';
 import type { WantedTopic } from '../../state/topic-fetch.ts';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
 import { useLoaded } from '../use-loaded.ts';

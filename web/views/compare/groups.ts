@@ -1,10 +1,10 @@
 /** The groups of a comparison in words, and what the picture shows of each. Pure. */
 import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import { onlyBeside, restsOn } from '../../../graph/model/reasons-in-words.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
 import type { CompareGroup, CompareItem } from '../../layouts/compare-layout.ts';
 import type { Part } from '../../questions/compare.ts';
-import { printNumber } from '../../state/print-number.ts';
 
 export type SystemInUse = Comparison['systems']['both'][number];
 

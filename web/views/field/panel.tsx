@@ -2,6 +2,7 @@
 
 import { haveShortNames, pictureLabel } from '../../../graph/layout/picture-labels.ts';
 import { byExport } from '../../../graph/model/export-files.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Cluster } from '../../api/client.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
@@ -14,7 +15,6 @@ import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
 import { count } from '../../state/paper-words.ts';
-import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
 
 const shownParts = 5;

@@ -1,5 +1,6 @@
 /** The actions, papers, systems or lines under a list's heading. */
 
+import { printNumber } from '../../../graph/model/print-number.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
 import { RemoveList } from '../../panels/lists/remove-list.tsx';
@@ -15,7 +16,6 @@ import { planOf } from '../../questions/plan.ts';
 import { storyOf } from '../../questions/story.ts';
 import { useExplorer } from '../../state/context.ts';
 import { count } from '../../state/paper-words.ts';
-import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
 
 export function ListBody({ question, answer }: Shown<ListQuestion, ListAnswer>) {

@@ -1,5 +1,6 @@
 /** The most cited works as a ranking, with its order, length and kind of work to choose. */
 import { countedAmong } from '../../../graph/model/coverage.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
@@ -9,7 +10,6 @@ import { WayBack } from '../../panels/way-back.tsx';
 import { type MostCitedQuestion, type MostCitedShown, maxWorks, mostCitedKind } from '../../questions/most-cited.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, titleBeside } from '../../state/paper-words.ts';
-import { printNumber } from '../../state/print-number.ts';
 import type { Shown } from '../../state/question.ts';
 
 const orders = [
