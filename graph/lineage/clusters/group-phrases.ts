@@ -53,13 +53,13 @@ interface Offer {
 /** A phrase must fit its group this many times as well as other papers. */
 const minLift = 1.5;
 /** A phrase that fits the whole field this well counts half as the name of a small part of it. */
-const commonInField = 0.1;
+const commonInField = { phrase: 0.1, word: 0.05 } as const;
 /** What is left of the score of a phrase that only one title of its group has. */
 const inOneText = 0.5;
 /** A phrase earns this part of what its best word scores: "Sobolev inequalities" beats "inequalities". */
 const wordCredit = 0.25;
 /** A further phrase needs this part of the first one's score, and to add this much coverage. None is added above `enough`. */
-const further = { minScore: 0.4, minGain: 0.07, enough: 0.55 } as const;
+const further = { minScore: 0.5, minGain: 0.07, enough: 0.55 } as const;
 
 export function groupPhrases(groups: readonly (readonly PaperText[])[], options: PhraseOptions): GroupPhrases[] {
   const candidates = candidatePhrases(groups);
@@ -96,7 +96,8 @@ function offersOf(candidates: readonly CandidatePhrase[], { weights, phrases }: 
   const all = sizes.reduce((sum, size) => sum + size, 0);
   const offers = candidates.flatMap((phrase, at) => {
     const { members, inField, usage } = phrases[at]!;
-    const quality = (phrase.shape * usage) / (1 + (outside * inField) / commonInField);
+    const quality =
+      (phrase.shape * usage) / (1 + (outside * inField) / commonInField[phrase.stems.length > 1 ? 'phrase' : 'word']);
     const coverages = members.map((fits, group) => mean(fits, weights[group]!));
     const total = coverages.reduce((sum, coverage, group) => sum + coverage * sizes[group]!, 0);
     return coverages.flatMap((coverage, group) => {
@@ -119,7 +120,7 @@ function offersOf(candidates: readonly CandidatePhrase[], { weights, phrases }: 
   return offers.map(({ excess, quality, ...offer }) => {
     const { stems } = offer.phrase;
     const best = stems.length === 1 ? 0 : Math.max(...stems.map((word) => ofWord.get(`${offer.group} ${word}`) ?? 0));
-    return { ...offer, score: quality * (excess + Math.min(wordCredit * best, excess / 2)) };
+    return { ...offer, score: quality * (excess + Math.min(wordCredit * best, excess / 4)) };
   });
 }
 

@@ -75,7 +75,7 @@ function shapeOf(term: Term): number {
   if (last < minLast * total || Math.max(0, ...before.values()) >= mostlyWithin * total) return 0;
   const spelling = usualSpelling(term);
   if (
-    /(?:[^e]ed|ly|ous|less|\p{L}{3}[^i][ai]ble)$/u.test(spelling) &&
+    /(?:[^e]ed|sawn|grown|drawn|driven|borne|ly|ous|less|\p{L}{3}[^i][ai]ble)$/u.test(spelling) &&
     !/(?:family|assembly|anomaly|supply|poly)$/.test(spelling)
   )
     return 0;

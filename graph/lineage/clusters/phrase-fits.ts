@@ -17,6 +17,8 @@ const citersCount = { record: 0.4, stub: 1 } as const;
 const maxCiters = 30;
 /** The usage of a phrase by the number of titles that have it. Indexers' keywords ("problem solving") are in none. */
 const usageByTitles = [0.1, 0.2, 0.6, 0.85, 1] as const;
+/** A subject is in the titles of about this share of the papers that mention it. "Surface area" is mentioned in passing. */
+const inTitles = { share: 0.4, min: 0.35 } as const;
 /** Multiplies the usage of a phrase that several papers give as a keyword. */
 const asKeyword = { min: 2, bonus: 1.25 } as const;
 
@@ -24,7 +26,7 @@ interface Occurrences {
   /** For each wanted paper, the fit of the phrases that it has. */
   readonly ofPaper: ReadonlyMap<number, ReadonlyMap<number, number>>;
   /** For each phrase, over the whole field. */
-  readonly totals: readonly { fit: number; titles: number; keywords: number }[];
+  readonly totals: readonly { fit: number; papers: number; titles: number; keywords: number }[];
 }
 
 export function phraseFits(
@@ -52,12 +54,13 @@ export function phraseFits(
   const records = recordCount(graph, texts);
   return {
     weights: groups.map((members) => members.map(([, weight]) => weight)),
-    phrases: totals.map(({ fit, titles, keywords }, at) => ({
-      members: fits[at]!,
-      inField: fit / records,
-      usage: (usageByTitles[titles] ?? 1) * (keywords >= asKeyword.min ? asKeyword.bonus : 1),
-    })),
+    phrases: totals.map((total, at) => ({ members: fits[at]!, inField: total.fit / records, usage: usageOf(total) })),
   };
+}
+
+function usageOf({ papers, titles, keywords }: Occurrences['totals'][number]): number {
+  const asSubject = Math.min(1, inTitles.min + titles / (papers || 1) / inTitles.share);
+  return (usageByTitles[titles] ?? 1) * asSubject * (keywords >= asKeyword.min ? asKeyword.bonus : 1);
 }
 
 /** Finds all phrases in one pass over the texts. */
@@ -73,7 +76,7 @@ function findPhrases(
     if (first !== undefined) startingWith.set(first, [...(startingWith.get(first) ?? []), phrase]);
   });
   const ofPaper = new Map<number, Map<number, number>>();
-  const totals = phrases.map(() => ({ fit: 0, titles: 0, keywords: 0 }));
+  const totals = phrases.map(() => ({ fit: 0, papers: 0, titles: 0, keywords: 0 }));
   const lastPaper = new Int32Array(phrases.length).fill(-1);
   let paper = 0;
   for (const at of positionsOf(targets, startingWith.keys())) {
@@ -89,6 +92,7 @@ function findPhrases(
       lastPaper[phrase] = paper;
       const place =
         at >= headEnd ? 'abstract' : targets.subarray(offsets[paper]!, at).includes(0) ? 'keyword' : 'title';
+      total.papers++;
       if (place === 'title') total.titles++;
       if (!isStub(graph, paper)) total.fit += fitBy[place];
       if (wanted.has(paper)) ofPaper.set(paper, (ofPaper.get(paper) ?? new Map()).set(phrase, fitBy[place]));

@@ -90,12 +90,12 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
 }
 
 /** Key papers say what a cluster holds only if they have short names. Else the names of its parts do. */
-function contentsOf({ keyPapers, parts }: Cluster): string {
+function contentsOf({ keyPapers, parts, terms: own }: Cluster): string {
   const names =
     haveShortNames(keyPapers) || parts.length < 2
       ? keyPapers.map(pictureLabel)
-      : parts.slice(0, shownParts).map(({ terms }) => terms[0]);
-  return [...new Set(names)].join(', ');
+      : parts.slice(0, shownParts).map(({ terms }) => terms[0]!);
+  return [...new Set(names)].filter((name) => !own.includes(name)).join(', ');
 }
 
 /** What lanes and places mean, where there are any. */
