@@ -52,7 +52,7 @@ export function foldLetters(text: string): string {
     .replace(/[ßæœøđðþłıħŋŧ]/g, (letter) => plainLetters[letter] ?? letter);
 }
 
-function isAscii(text: string): boolean {
+export function isAscii(text: string): boolean {
   for (let at = 0; at < text.length; at++) if (text.charCodeAt(at) > 127) return false;
   return true;
 }

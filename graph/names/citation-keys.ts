@@ -1,6 +1,6 @@
 /** How a citation key `surnameYEARword` is made: `lamport1998part`. The library assigns each key once and stores it. */
 import { createRequire } from 'node:module';
-import { fold } from '../model/folding.ts';
+import { fold, isAscii } from '../model/folding.ts';
 import type { StoredPaper } from '../model/paper.ts';
 import { type CslName, toCslNames } from './name-parts.ts';
 
@@ -11,6 +11,7 @@ const maxTransliterated = 16;
 /** The key that a paper gets if no other paper has it. Other scripts than Latin are transliterated. */
 export function baseKey({ authors, year, title }: Pick<StoredPaper, 'authors' | 'year' | 'title'>): string {
   const [first] = toCslNames(authors.slice(0, 1));
+  if (isAscii(authors[0]?.name ?? '')) return keyFromParts(first, year, transliterated(title));
   const parts = Object.entries(first ?? {}).map(([part, text]) => [part, transliterated(text)]);
   return keyFromParts(Object.fromEntries(parts), year, transliterated(title));
 }
@@ -74,5 +75,6 @@ export function toAscii(text: string): string {
 }
 
 function transliterated(text: string): string {
+  if (isAscii(text)) return text;
   return text.replace(/(?:[^\P{L}\p{Script=Latin}]\p{M}*)+/gu, (word) => toAscii(word).slice(0, maxTransliterated));
 }

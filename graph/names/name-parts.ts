@@ -2,6 +2,7 @@
  * Printed author names as CSL names. Sources print "Robbert van Renesse", "Renesse, Robbert van", "M. L. King Jr." or
  * "The PostgreSQL Global Development Group"; reference managers need the parts apart.
  */
+import { memoize } from '../model/memoize.ts';
 import type { Author } from '../model/paper.ts';
 
 /** A person in parts, or a body of people under one literal name. */
@@ -86,6 +87,14 @@ export function hasUnnamed(authors: readonly Author[]): boolean {
 
 /** Like `parseName`, and reads the forms of databases too: "Berg A.B.", "Okoro BA", "J. Gray et al.", "Wei Wang 0001". */
 export function guessName(printed: string): CslName | null {
+  const parts = guessed(printed);
+  return parts && { ...parts };
+}
+
+/** An ingest asks for a name when it reads it, shows it and makes a key of it. */
+const guessed = memoize(guessAnew, 50_000);
+
+function guessAnew(printed: string): CslName | null {
   const name = withoutOthers(printed.trim()).replace(/ 0\d{3}$/, '');
   if (!name.includes(',') && / (?:and|of|for) |\bcollaborat(?:ion|ors)\b/i.test(name)) return { literal: name };
   const [, family, initials] = initialsLast.exec(name) ?? [];

@@ -45,6 +45,13 @@ export const abbreviationInNormalCase = memoize((text): string =>
 
 /** The name of a conference in capitals is mostly its acronym, and stays: "SOSP", "ACM SIGMOD 2004". */
 export function venueInNormalCase(venue: string, isJournal: boolean): string {
+  return (isJournal ? journalInNormalCase : otherInNormalCase)(venue);
+}
+
+const journalInNormalCase = memoize((venue) => recasedVenue(venue, true));
+const otherInNormalCase = memoize((venue) => recasedVenue(venue, false));
+
+function recasedVenue(venue: string, isJournal: boolean): string {
   if (!isInCapitals(venue)) return venue;
   const all = venue.match(/\p{L}{2,}/gu)!;
   if (venue.includes(' ') && isJournal) return abbreviationInNormalCase(venue);

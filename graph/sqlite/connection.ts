@@ -1,3 +1,4 @@
+/// <reference lib="es2024.string" />
 /**
  * A thin wrapper over the synchronous `libsql` driver, and the only file that calls it. It exists because the driver
  * ends the whole process when it is handed a parameter that it does not know, or reads text that is not UTF-8: here
@@ -201,8 +202,7 @@ export class Connection {
 
 /** Whether a text can be stored outside of JSON: SQLite's text ends at a NUL and is UTF-8. */
 export function isStorable(text: string): boolean {
-  // Half a pair costs much to look for, and most texts have no pair at all.
-  return !/[\0\ud800-\udfff]/.test(text) || !/\0|\p{Surrogate}/u.test(text);
+  return text.isWellFormed() && !text.includes('\0');
 }
 
 /** @throws StemmaError `bad-input` naming the first value that SQLite cannot keep as it is */

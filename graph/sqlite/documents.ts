@@ -58,3 +58,32 @@ export function runForAll(
 ): void {
   for (const part of chunks(rows, 1_000)) connection.run(sql('json_each(?) AS row'), [JSON.stringify(part)]);
 }
+
+const rowsAtOnce = 100;
+
+/**
+ * Inserts many rows with few calls into the driver, and without the JSON that `runForAll` makes and SQLite parses.
+ * @param into the statement up to its rows: `INSERT INTO t (a, b)`
+ * @param conflict what follows them
+ * @returns how many rows changed
+ */
+export function insertAll(
+  connection: Connection,
+  into: string,
+  rows: readonly (readonly SqlValue[])[],
+  conflict = '',
+): number {
+  const columns = rows[0] ?? [];
+  const many = `${into} VALUES ${Array(rowsAtOnce).fill(`(${columns.map(() => '?')})`)} ${conflict}`;
+  const any = `${into} SELECT ${columns.map((_, at) => `value ->> ${at}`)} FROM json_each(?) WHERE true ${conflict}`;
+  let changes = 0;
+  for (const part of chunks(rows, rowsAtOnce)) {
+    const values: SqlValue[] = [];
+    for (const row of part) for (const value of row) values.push(value);
+    // JSON takes any number of rows, and texts that cannot be bound.
+    const canBind =
+      part.length === rowsAtOnce && values.every((value) => typeof value !== 'string' || isStorable(value));
+    changes += (canBind ? connection.run(many, values) : connection.run(any, [JSON.stringify(part)])).changes;
+  }
+  return changes;
+}

@@ -151,6 +151,12 @@ CREATE TABLE changed_lines (list TEXT NOT NULL, position INTEGER NOT NULL, chang
   PRIMARY KEY (list, position)) WITHOUT ROWID;
 `;
 
+/**
+ * Bodies of works and references may be arrays from here on (`graph/sqlite/packed.ts`), a form that one reference prints may
+ * have none, and the text of a list may be compressed. No row changes.
+ */
+const packedBodies = () => {};
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -167,6 +173,7 @@ export const libraryPart: SchemaPart = {
     staleForms,
     noteCitedWorks,
     singleLines,
+    packedBodies,
   ],
 };
 

@@ -132,7 +132,7 @@ class Following {
     const additions = await this.#graph.additions?.();
     if (additions) return this.#rewrite(additions);
     await this.#graph.apply({ clear: true });
-    await this.#write(() => this.#library.papers.allIds(), this.#library.papers.count());
+    await this.#write(() => this.#library.papers.allIds(), this.#library.papers.count(), { isEmpty: true });
     await this.#apply({
       lists: this.#library.lists.heads().flatMap(({ id }) => listContents(this.#library, id) ?? []),
     });
@@ -152,7 +152,7 @@ class Following {
   }
 
   /** Papers first, so that citations find both ends. @param ids those that are no paper's any more go */
-  async #write(ids: () => Iterable<string>, total: number): Promise<void> {
+  async #write(ids: () => Iterable<string>, total: number, { isEmpty = false } = {}): Promise<void> {
     let done = 0;
     const gone = new Set<string>();
     for (const part of inParts(ids(), batchSize)) {
@@ -163,7 +163,7 @@ class Following {
     }
     for (const part of inParts(ids(), batchSize)) {
       const whole = part.filter((id) => !gone.has(id));
-      await this.#apply({ whole, ...this.#library.papers.connected(whole) });
+      await this.#apply({ whole: isEmpty ? [] : whole, ...this.#library.papers.connected(whole) });
       this.#onProgress((done += part.length), 2 * total);
     }
   }

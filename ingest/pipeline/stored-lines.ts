@@ -11,7 +11,7 @@ import { type ReadList, readAgain } from './list-input.ts';
 /** Called before work that takes about a second or more; it may throw to leave the change to another process. */
 export type OnSlow = () => void;
 
-const slowFrom = { characters: 300_000, lines: 2_000 };
+const slowFrom = { characters: 100_000, lines: 2_000 };
 
 /** What new decisions on a list change. */
 export interface DecidedLines {

@@ -5,19 +5,16 @@
  */
 
 import { groupBy } from '../../graph/model/group-by.ts';
-import { identifierKeys } from '../../graph/model/identifiers.ts';
-import { type Comparable, compareDescriptions, haveDifferentSubtitles, type Verdict } from './compare.ts';
+import { compareDescriptions, type Verdict } from './compare.ts';
 import type { Form } from './forms.ts';
 import { joinPlaces } from './join-places.ts';
 import { isSameLocation } from './locator.ts';
-import { looseRule } from './loose-references.ts';
+import { areMerelyAlike, contradict, type Decided, isIdentifierBelievable } from './objections.ts';
 import type { Pair } from './pairs.ts';
-import { haveOpposedIdentifiers, isTellingAlone, recordRule } from './record-rules.ts';
+import { isTellingAlone } from './record-rules.ts';
 import { isRetitled } from './retitled.ts';
-import { areParts, areSeparatePieces, isMislinked } from './separate-pieces.ts';
-import { ownKeys, wordsKey } from './shared-keys.ts';
+import { ownKeys } from './shared-keys.ts';
 import { statedPairs } from './stated-pairs.ts';
-import { titleSimilarity } from './title-similarity.ts';
 
 export type JoinRule = Pair['rule'] | 'identifier' | 'stated' | 'location' | 'retitled' | 'title-id' | 'same-as';
 
@@ -35,12 +32,7 @@ export interface Clusters {
   readonly ruleOf: ReadonlyMap<Form, JoinRule>;
 }
 
-/** A person's word that outweighs every rule. */
-export interface Decided {
-  /** Pairs of record keys or identifiers that are one work. */
-  readonly same: readonly (readonly [string, string])[];
-  readonly different: readonly (readonly [string, string])[];
-}
+export type { Decided };
 
 /** Members of a group that a newcomer is compared with; groups hold few really different forms. */
 const comparedMembers = 12;
@@ -57,12 +49,9 @@ export function clusterForms(
   decided: Decided = { same: [], different: [] },
 ): Clusters {
   const groups = new Groups(forms, decided);
-  groups.joinBy((form) => identifierKeys(form.identifiers), 'identifier');
+  groups.joinBy((form) => form.idKeys, 'identifier');
   groups.joinStated();
-  groups.joinBy(
-    ({ titleId, wholeString }) => (wholeString === null ? [titleId] : [titleId, wordsKey(wholeString)]),
-    'title-id',
-  );
+  groups.joinBy(({ titleId, wordsKey }) => (wordsKey === null ? [titleId] : [titleId, wordsKey]), 'title-id');
   groups.joinDecided();
   const edges = toEdges(forms, pairs);
   const byTitle = edges.filter(({ rule }) => rule !== 'title-in-string' && rule !== 'partial' && rule !== 'edition');
@@ -271,20 +260,6 @@ class Groups {
     return this.#members[this.root(at)]!.map((member) => this.#forms[member]!);
   }
 
-  /**
-   * A printed identifier is believed unless title and authors are both another work's: bibliographies misprint DOIs, and
-   * lists give several papers the address of their proceedings.
-   */
-  #isBelievable(a: number, b: number): boolean {
-    const [formA, formB] = [this.#forms[a]!, this.#forms[b]!];
-    if (formA.record !== undefined && formB.record !== undefined)
-      return !this.#isDecidedDifferent(formA, formB) && !areParts(formA, formB);
-    if (hasNoTitle(formA.comparable) || hasNoTitle(formB.comparable)) return !isMislinked(formA, formB);
-    if (titleSimilarity(formA.comparable, formB.comparable) >= 0.5) return true;
-    const { rule, share } = compareDescriptions(formA.comparable, formB.comparable);
-    return Number.isNaN(share) ? !areOfOtherWords(formA.comparable, formB.comparable) : rule !== 'authors';
-  }
-
   /** Of two forms with the same title, first author and year. */
   #isSameTitle(a: number, b: number): boolean {
     const [formA, formB] = [this.#forms[a]!, this.#forms[b]!];
@@ -292,37 +267,18 @@ class Groups {
     return (!isAnonymous || isTellingAlone(formA, formB)) && this.#mayJoin(a, b);
   }
 
+  #isBelievable(a: number, b: number): boolean {
+    return isIdentifierBelievable(this.#forms[a]!, this.#forms[b]!, this.#decided);
+  }
+
   /** Nothing in either group contradicts anything in the other, and what stands for the groups is not merely alike. */
   #mayJoin(a: number, b: number): boolean {
-    return !this.#areOpposed(a, b) && !this.#areMerelyAlike(spokesman(this.membersOf(a)), spokesman(this.membersOf(b)));
+    return !this.#areOpposed(a, b) && !areMerelyAlike(this.membersOf(a), this.membersOf(b));
   }
 
   #areOpposed(a: number, b: number): boolean {
     const [left, right] = [this.membersOf(a), this.membersOf(b)].map((members) => members.slice(0, comparedMembers));
-    return this.areDecidedApart(a, b) || left!.some((one) => right!.some((other) => this.#contradict(one, other)));
-  }
-
-  #contradict(a: Form, b: Form): boolean {
-    if (areSeparatePieces(a, b)) return true;
-    const haveDifferentIdentifiers = haveOpposedIdentifiers(a.identifiers, b.identifiers);
-    if (hasNoTitle(a.comparable) || hasNoTitle(b.comparable)) return haveDifferentIdentifiers;
-    const verdict = compareDescriptions(a.comparable, b.comparable);
-    const isOfOneTitle = a.comparable.compact === b.comparable.compact;
-    // Versions of one title may lie far apart when others lie between them.
-    if (verdict.isConflict && !(verdict.rule === 'years' && isOfOneTitle)) return true;
-    if (verdict.decision !== 'same' && haveDifferentSubtitles(a.comparable, b.comparable)) return true;
-    return haveDifferentIdentifiers && recordRule(a, b, verdict) === null;
-  }
-
-  #areMerelyAlike(a: Form, b: Form): boolean {
-    const verdict = compareDescriptions(a.comparable, b.comparable);
-    if (looseRule(a, b, verdict) !== null) return false;
-    const { decision, rule, similarity, share } = verdict;
-    return decision !== 'same' && similarity < 1 && (rule === 'inserted-words' || share < 0.66);
-  }
-
-  #isDecidedDifferent(a: Form, b: Form): boolean {
-    return areDecidedDifferent(a, b, this.#decided);
+    return this.areDecidedApart(a, b) || left!.some((one) => right!.some((other) => contradict(one, other)));
   }
 }
 
@@ -330,32 +286,5 @@ class Groups {
 function howWellKnown(members: readonly Form[]): number {
   if (members.some(({ record }) => record !== undefined)) return 3;
   if (members.some(({ wholeString }) => wholeString === null)) return 2;
-  return Number(members.some(({ identifiers }) => identifierKeys(identifiers).length > 0));
-}
-
-/** The form that stands for a group: its first record, else the title that most strings print. */
-function spokesman(members: readonly Form[]): Form {
-  const titled = members.filter(({ comparable }) => !hasNoTitle(comparable));
-  return (titled.length > 0 ? titled : members).reduce((best, form) =>
-    best.record !== undefined || (form.record === undefined && form.strings <= best.strings) ? best : form,
-  );
-}
-
-/** Whether a person said that the two are not one work. */
-export function areDecidedDifferent(a: Form, b: Form, { different }: Pick<Decided, 'different'>): boolean {
-  if (different.length === 0) return false;
-  const [ofA, ofB] = [ownKeys(a), ownKeys(b)];
-  return different.some(
-    ([one, other]) => (ofA.includes(one) && ofB.includes(other)) || (ofA.includes(other) && ofB.includes(one)),
-  );
-}
-
-function hasNoTitle(comparable: Comparable): boolean {
-  return comparable.normalized === '';
-}
-
-/** Both titles are long enough to say what the work is about, and say it in other words. */
-function areOfOtherWords(a: Comparable, b: Comparable): boolean {
-  const [wordsA, wordsB] = [a, b].map(({ skeleton }) => skeleton.split(' ')) as [string[], string[]];
-  return wordsA.length >= 3 && wordsB.length >= 3 && !wordsA.some((word) => wordsB.includes(word));
+  return Number(members.some(({ idKeys }) => idKeys.length > 0));
 }

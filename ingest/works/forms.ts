@@ -3,6 +3,7 @@
  * authors, year and identifiers are one. Forms are what merging compares. All that a comparison looks at follows from a
  * form's key, so two forms that were compared once need not be compared again.
  */
+
 import { type Identifiers, identifierKeys } from '../../graph/model/identifiers.ts';
 import type { Author } from '../../graph/model/paper.ts';
 import { authorNames, type Evidence, type SourceRecord, type SourceReference } from '../evidence.ts';
@@ -11,6 +12,7 @@ import { type CitedPlace, toCitedPlace } from './cited-place.ts';
 import { type Comparable, type Description, toComparable } from './compare.ts';
 import { type Locator, toLocator } from './locator.ts';
 import { titleIdOf } from './paper-id.ts';
+import { sortWords } from './title-similarity.ts';
 
 export interface Form {
   /** Unique, and equal for equal forms. */
@@ -20,6 +22,10 @@ export interface Form {
   /** The normalized string when no title was made out in it, else null. */
   readonly wholeString: string | null;
   readonly identifiers: Identifiers;
+  /** Its identifiers as keys. */
+  readonly idKeys: readonly string[];
+  /** Strings without a title are alike when their words are, in any order and whatever the protocol of an address. */
+  readonly wordsKey: string | null;
   /** The title as it counts for ids; of a string without one, the whole string. */
   readonly titleId: string;
   /** Of a record, and of a reference that a database gave in parts. */
@@ -49,7 +55,7 @@ type Mold = Omit<Form, 'prints' | 'strings'>;
 
 /** What was made ready once: titles are normalized many times otherwise. */
 export class FormReader {
-  readonly #ready = new Map<string, Pick<Form, 'comparable' | 'wholeString' | 'titleId'>>();
+  readonly #ready = new Map<string, Pick<Form, 'comparable' | 'wholeString' | 'wordsKey' | 'titleId'>>();
   readonly #molds = new Map<SourceReference, Mold>();
   readonly #moldsByKey = new Map<string, Mold>();
 
@@ -57,7 +63,8 @@ export class FormReader {
     const { key, title, year, identifiers } = record;
     const ready = this.#describe({ title, authors: authorNames(record.authors), year }, null);
     const [locator, place] = [toLocator(record, ready.comparable), toCitedPlace(record, ready.comparable)];
-    return { key, ...ready, identifiers, locator, place, record, prints: [], strings: 0 };
+    const idKeys = identifierKeys(identifiers);
+    return { key, ...ready, identifiers, idKeys, locator, place, record, prints: [], strings: 0 };
   }
 
   ofReference(reference: SourceReference): Mold {
@@ -72,9 +79,10 @@ export class FormReader {
       { title: title ?? '', authors: authorNames(authors), year },
       title === null ? raw : null,
     );
-    const { comparable, wholeString, titleId } = ready;
+    const { comparable, wholeString, wordsKey, titleId } = ready;
+    const idKeys = identifierKeys(identifiers);
     const locator = toLocator(reference, comparable);
-    const key = moldKey({ comparable, wholeString, titleId, identifiers, locator });
+    const key = moldKey({ comparable, wholeString, titleId, idKeys, locator });
     const known = this.#moldsByKey.get(key);
     if (known !== undefined) return known;
     const mold = {
@@ -82,7 +90,9 @@ export class FormReader {
       comparable,
       wholeString,
       titleId,
+      wordsKey,
       identifiers,
+      idKeys,
       locator,
       place: toCitedPlace(reference, comparable),
     };
@@ -92,8 +102,8 @@ export class FormReader {
 
   /** A string of dots and brackets names no work: it is kept, and makes no paper. */
   namesSomething(reference: SourceReference): boolean {
-    const { comparable, wholeString, identifiers } = this.ofReference(reference);
-    return comparable.normalized !== '' || (wholeString ?? '') !== '' || identifierKeys(identifiers).length > 0;
+    const { comparable, wholeString, idKeys } = this.ofReference(reference);
+    return comparable.normalized !== '' || (wholeString ?? '') !== '' || idKeys.length > 0;
   }
 
   #describe(description: Description, raw: string | null) {
@@ -105,7 +115,8 @@ export class FormReader {
     const wholeString = raw === null ? null : normalizeTitle(raw);
     // Titles of signs alone are told apart by their signs.
     const named = comparable.normalized || wholeString || (raw ?? title);
-    const ready = { comparable, wholeString, titleId: titleIdOf(named, authors[0], year) };
+    const wordsKey = wholeString === null ? null : `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`;
+    const ready = { comparable, wholeString, wordsKey, titleId: titleIdOf(named, authors[0], year) };
     this.#ready.set(text, ready);
     return ready;
   }
@@ -150,19 +161,30 @@ export function withPrints(mold: Mold, prints: readonly Print[]): Form {
 
 /** Field by field: in Node 20 a spread object that gets further fields is slow to make and to read. */
 function printedForm(
-  { key, comparable, wholeString, titleId, identifiers, locator, place }: Mold,
+  { key, comparable, wholeString, wordsKey, titleId, identifiers, idKeys, locator, place }: Mold,
   prints: readonly Print[],
   strings: number,
 ): Form {
-  return { key, comparable, wholeString, titleId, identifiers, locator, place, prints, strings };
+  return { key, comparable, wholeString, wordsKey, titleId, identifiers, idKeys, locator, place, prints, strings };
 }
 
-export function toPrint({ title, raw, authors, venue }: SourceReference): Print {
+export function toPrint({
+  title,
+  raw,
+  authors,
+  venue,
+}: Pick<SourceReference, 'title' | 'raw' | 'authors' | 'venue'>): Print {
   return { title: title ?? raw, authors, venue, hasLink: /https?:\s*\/\//.test(raw), count: 1 };
 }
 
 /** All of a printed form that a comparison looks at. */
-function moldKey({ comparable, wholeString, titleId, identifiers, locator }: Omit<Mold, 'key' | 'place'>) {
+function moldKey({
+  comparable,
+  wholeString,
+  titleId,
+  idKeys,
+  locator,
+}: Omit<Mold, 'key' | 'place' | 'identifiers' | 'wordsKey'>) {
   const { normalized, main, genre, authors, year } = comparable;
   return [
     wholeString === null ? normalized : `"${wholeString}"`,
@@ -171,7 +193,7 @@ function moldKey({ comparable, wholeString, titleId, identifiers, locator }: Omi
     authors.surnames.join(' '),
     authors.incomplete ? '+' : '',
     year ?? '',
-    ...identifierKeys(identifiers),
+    ...idKeys,
     titleId,
     ...(locator === undefined ? [] : [locator.key, locator.source, locator.print.volume, locator.print.pages]),
   ].join('|');

@@ -1,5 +1,7 @@
 /** Finds a work without its title, as citation indexes do: by first author, year, source, volume and first page. */
+
 import { fold } from '../../graph/model/folding.ts';
+import { memoize } from '../../graph/model/memoize.ts';
 import type { SourceReference } from '../evidence.ts';
 import type { Comparable } from './compare.ts';
 
@@ -16,12 +18,14 @@ const surnameLetters = 3;
 /** Abbreviations may add to the end of a name: "P NATL ACAD SCI USA". */
 const sourceLetters = 8;
 
+const lettersOf = memoize((venue) => fold(venue).replaceAll(' ', ''));
+
 export function toLocator(
   { authors, venue, print }: Pick<SourceReference, 'authors' | 'venue' | 'print'>,
   { authors: { surnames }, year, normalized }: Comparable,
 ): Locator | undefined {
   if (print === undefined) return undefined;
-  const source = fold(venue ?? '').replaceAll(' ', '');
+  const source = lettersOf(venue ?? '');
   const [surname] = surnames;
   if (surname === undefined || year === null || source === '') return { key: null, source, print };
   const [volume = '', page] = [print.volume, print.pages].map((text) => /[1-9]\d*/.exec(text ?? '')?.[0]);

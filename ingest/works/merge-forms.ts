@@ -3,18 +3,11 @@
  * forms. Forms that share no key and no accepted pair, directly or through others, never influence each other, so any set
  * that holds all that its forms are connected with gives the same works as everything at once.
  */
-import { identifierKeys } from '../../graph/model/identifiers.ts';
 import type { Alias } from '../../graph/model/paper.ts';
-import {
-  type Ambiguity,
-  areDecidedDifferent,
-  type Clusters,
-  clusterForms,
-  type Decided,
-  type JoinRule,
-} from './clusters.ts';
+import { type Ambiguity, type Clusters, clusterForms, type Decided, type JoinRule } from './clusters.ts';
 import { compareDescriptions } from './compare.ts';
 import type { Form } from './forms.ts';
+import { areDecidedDifferent } from './objections.ts';
 import { findPairs, type Pair } from './pairs.ts';
 import { titleId } from './paper-id.ts';
 import { areParts, areSeparatePieces } from './separate-pieces.ts';
@@ -65,7 +58,7 @@ function toWorks(groups: readonly (readonly Form[])[], decided: Decided): Work[]
     for (const group of groups) {
       for (const form of group) {
         if (claimOf(form) !== claim) continue;
-        for (const key of identifierKeys(form.identifiers)) if (!owners.has(key)) owners.set(key, group);
+        for (const key of form.idKeys) if (!owners.has(key)) owners.set(key, group);
       }
     }
   }
@@ -117,8 +110,8 @@ function toAliases(works: readonly Work[]): Alias[] {
   const owner = new Map<string, string>();
   // A record's own identifiers lead to its work even when another work's strings print them.
   for (const { paper, forms } of works) {
-    for (const { record } of forms)
-      if (record !== undefined) for (const key of identifierKeys(record.identifiers)) owner.set(key, paper.id);
+    for (const { record, idKeys } of forms)
+      if (record !== undefined) for (const key of idKeys) owner.set(key, paper.id);
   }
   for (const { paper, aliases } of works)
     for (const alias of aliases) if (!owner.has(alias)) owner.set(alias, paper.id);
@@ -167,8 +160,7 @@ export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
 /** The rule by which a printed form belongs to its work; `printed` when it is what the work itself is known by. */
 function ruleOfForm(form: Form, work: Work, { ruleOf }: Clusters): keyof typeof confidenceOf {
   if (form === work.preferred) return 'printed';
-  if (identifierKeys(form.identifiers).some((key) => identifierKeys(work.preferred.identifiers).includes(key)))
-    return 'identifier';
+  if (form.idKeys.some((key) => work.preferred.idKeys.includes(key))) return 'identifier';
   if (form.titleId === work.preferred.titleId) return 'title-id';
   const direct = compareDescriptions(form.comparable, work.preferred.comparable);
   return direct.decision === 'same' ? direct.rule : (ruleOf.get(form) ?? 'printed');

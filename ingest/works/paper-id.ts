@@ -3,7 +3,14 @@
  * identifiers, and every id that a part of the records would have given, are aliases.
  */
 import { hash } from 'node:crypto';
-import { aliasSchemes, type Identifiers, idSchemes, type Scheme, toKey } from '../../graph/model/identifiers.ts';
+import {
+  aliasSchemes,
+  type Identifiers,
+  identifierKeys,
+  idSchemes,
+  type Scheme,
+  toKey,
+} from '../../graph/model/identifiers.ts';
 import { normalizeTitle } from '../titles.ts';
 import { toSurname } from './surnames.ts';
 
@@ -41,15 +48,23 @@ export function chooseId(
 }
 
 export function ownedOnly(identifiers: Identifiers, isOwned: (key: string) => boolean): Identifiers {
+  if (identifierKeys(identifiers).every(isOwned)) return identifiers;
   return Object.fromEntries(Object.entries(identifiers).filter(([scheme, value]) => isOwned(`${scheme}:${value}`)));
 }
+
+const schemes = [...idSchemes, ...aliasSchemes];
 
 /** One identifier of each kind, chosen as the id is. */
 export function unite(
   identified: readonly { readonly identifiers: Identifiers; readonly isPublished: boolean }[],
 ): Identifiers {
   const united: { [scheme in Scheme]?: string } = {};
-  for (const scheme of [...idSchemes, ...aliasSchemes]) {
+  const [only] = identified;
+  for (const scheme of schemes) {
+    if (identified.length === 1) {
+      if (only!.identifiers[scheme] !== undefined) united[scheme] = only!.identifiers[scheme];
+      continue;
+    }
     if (identified.every(({ identifiers }) => identifiers[scheme] === undefined)) continue;
     const of = (which: typeof identified) => which.flatMap(({ identifiers }) => identifiers[scheme] ?? []).sort();
     const value = of(identified.filter(({ isPublished }) => isPublished))[0] ?? of(identified)[0];

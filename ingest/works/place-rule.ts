@@ -4,7 +4,9 @@
  *   partial   first author, year and source agree, and one lacks the volume, the page or the end of a book's title
  *   edition   first author and title of a book agree, in different years
  */
+
 import { fold } from '../../graph/model/folding.ts';
+import { memoize } from '../../graph/model/memoize.ts';
 import { toCslNames } from '../../graph/names/name-parts.ts';
 import { isEmptyWord } from '../titles.ts';
 import type { CitedPlace } from './cited-place.ts';
@@ -116,12 +118,12 @@ function toNamed(form: Form): Named {
 
 const edition = / (?:\d+(?:st|nd|rd|th)?|first|second|third|fourth|fifth|sixth|revised|rev) (?:ed|edn|edition)\b.*/;
 
-function wordsOf(name: string): string[] {
-  return name
+const wordsOf = memoize((name): readonly string[] =>
+  name
     .replace(edition, '')
     .split(' ')
-    .filter((word) => !isEmptyWord(word));
-}
+    .filter((word) => !isEmptyWord(word)),
+);
 
 /** "ec" is "economic", "hdb" is "handbook", and "estimating" is a misprint of "estimation". */
 function standsFor(short: string, long: string, { isAbbreviated }: Named): boolean {

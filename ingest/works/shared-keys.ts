@@ -2,12 +2,9 @@
  * Which forms are worth comparing: those that share a key. A form's keys follow from it alone, never from what else is
  * known, so that merging piece by piece compares the same pairs as merging everything at once.
  */
-import { identifierKeys } from '../../graph/model/identifiers.ts';
-import { memoize } from '../../graph/model/memoize.ts';
 import type { Form } from './forms.ts';
 import { type TitleNumeral, titleNumerals } from './numerals.ts';
 import { placeKeys } from './place-rule.ts';
-import { sortWords } from './title-similarity.ts';
 import { rarestWords } from './word-table.ts';
 
 /** Two forms share a key when one `asks` for a key that the other `has`. This is the same in both directions. */
@@ -22,26 +19,22 @@ const pairedWords = 4;
 export const edgeLetters = 18;
 /** Words of a string at which a title may begin; longer strings are no references. */
 const longestString = 100;
-const formsOfOneMerge = 50_000;
 
 /** Forms that share one of these are one work unless something speaks against it. */
 export function identityKeys(form: Form): string[] {
-  return [...ownKeys(form), ...(form.record?.aliases ?? []), ...(form.locator?.key ? [form.locator.key] : [])];
-}
-
-/** The keys by which a decision names a form. */
-export function ownKeys({ record, identifiers, titleId, wholeString }: Form): string[] {
-  const keys = [...identifierKeys(identifiers), titleId];
-  if (record !== undefined) keys.push(record.key);
-  if (wholeString !== null) keys.push(wordsKey(wholeString));
+  const keys = ownKeys(form);
+  for (const alias of form.record?.aliases ?? []) keys.push(alias);
+  if (form.locator?.key) keys.push(form.locator.key);
   return keys;
 }
 
-/** Strings without a title are alike when their words are, in any order and whatever the protocol of an address. */
-export const wordsKey = memoize(
-  (wholeString) => `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`,
-  formsOfOneMerge,
-);
+/** The keys by which a decision names a form. */
+export function ownKeys({ record, idKeys, titleId, wordsKey }: Form): string[] {
+  const keys = [...idKeys, titleId];
+  if (record !== undefined) keys.push(record.key);
+  if (wordsKey !== null) keys.push(wordsKey);
+  return keys;
+}
 
 /** Forms that share one of these are compared. */
 export function pairKeys(form: Form): SharedKeys {

@@ -21,14 +21,13 @@ export function stubPaper(all: readonly Form[], preferred: Form, isOwned: (key: 
     identifiers: isDoubtful(form) ? {} : ownedOnly(form.identifiers, isOwned),
     isPublished: false,
   }));
-  const printedTitles = preferred.prints.map(({ title, count }) => [title, count] as const);
   const print = isOfBook ? {} : fullestPrint(preferred, forms);
   const printedVenue = isOfBook ? null : mostFrequent(venuesOf(forms));
   const type = isOfBook ? 'book' : stubType(preferred, printedVenue, print);
   const isAbbreviated = type === 'article-journal' || (isIndexEntry(preferred) && /\s/.test(printedVenue ?? ''));
   const paper: StoredPaper = {
     id: chooseId(identified, preferred.titleId),
-    title: titleInNormalCase(withoutFormatting(mostFrequent(plainest(printedTitles)) ?? '')),
+    title: isIndexEntry(preferred) && !isOfBook ? '' : printedTitle(preferred),
     shortNames: [],
     year,
     publishedOn: null,
@@ -49,6 +48,11 @@ export function stubPaper(all: readonly Form[], preferred: Form, isOwned: (key: 
   const usual = mostFrequent(sources) ?? paper.title;
   const source = mostFrequent(sources.filter(([name]) => !isShortened(name) && name.length >= usual.length)) ?? usual;
   return Object.assign(paper, asBookTitle(source));
+}
+
+function printedTitle({ prints }: Form): string {
+  const titles = prints.map(({ title, count }) => [title, count] as const);
+  return titleInNormalCase(withoutFormatting(mostFrequent(plainest(titles)) ?? ''));
 }
 
 const missingTitle = { titleStatus: 'missing' } as const;
@@ -94,6 +98,7 @@ function stubType(preferred: Form, venue: string | null, { volume }: PrintDetail
 
 /** The form that most strings print; ties to the one with more known, then by key. */
 export function mostPrinted(forms: readonly Form[]): Form {
+  if (forms.length === 1) return forms[0]!;
   const known = ({ comparable }: Form) =>
     Number(comparable.year !== null) + Number(comparable.authors.surnames.length > 0);
   return [...forms].sort(

@@ -2,7 +2,7 @@
  * A work made of its forms: id, aliases, and the one row that is shown, each field from the form that knows it best. A
  * pure function of the set of forms.
  */
-import { aliasSchemes, identifierKeys, idSchemes, type Scheme } from '../../graph/model/identifiers.ts';
+import { aliasSchemes, idSchemes, type Scheme } from '../../graph/model/identifiers.ts';
 import type { PaperType, ReferencesStatus, StoredPaper } from '../../graph/model/paper.ts';
 import { titleInNormalCase, venueInNormalCase } from '../../graph/names/normal-case.ts';
 import { listSource, pdfSource, type SourceRecord } from '../evidence.ts';
@@ -27,9 +27,12 @@ export function toWork(forms: readonly Form[], isOwned: (key: string) => boolean
   const preferred = records[0] ?? mostPrinted(forms);
   const paper =
     records.length > 0 ? fullPaper(records, forms, preferred, isOwned) : stubPaper(forms, preferred, isOwned);
-  const aliases = new Set(
-    forms.flatMap((form) => [...identifierKeys(form.identifiers), ...(form.record?.aliases ?? []), form.titleId]),
-  );
+  const aliases = new Set<string>();
+  for (const { idKeys, record, titleId } of forms) {
+    for (const key of idKeys) aliases.add(key);
+    for (const key of record?.aliases ?? []) aliases.add(key);
+    aliases.add(titleId);
+  }
   aliases.delete(paper.id);
   return { paper, forms, preferred, aliases: [...aliases].sort() };
 }

@@ -1,5 +1,8 @@
 /** Papers that are known under another id now, within a transaction that the caller holds. */
+
 import type { Connection } from '../../sqlite/connection.ts';
+import { parsedBody } from '../../sqlite/documents.ts';
+import { packPaper, unpackPaper } from '../../sqlite/packed.ts';
 import type { GraphChanges } from '../graph-store.ts';
 import { type CitationRow, toCitations, withInfluence } from './read-papers.ts';
 import { removeCitationsOf, writeCitations } from './write-citations.ts';
@@ -16,7 +19,10 @@ export function movePapers(connection: Connection, moves: NonNullable<GraphChang
     else {
       connection.run('DELETE FROM aliases WHERE alias = ?', [to]);
       connection.run('UPDATE papers SET id = ? WHERE n = ?', [to, former]);
-      connection.run("UPDATE paper_bodies SET body = json_set(body, '$.id', ?) WHERE n = ?", [to, former]);
+      const [text] = connection.get<[string]>('SELECT body FROM paper_bodies WHERE n = ?', [former])!;
+      const body = parsedBody(connection, text);
+      const renamed = body === undefined ? text : packPaper({ ...unpackPaper(from, body), id: to });
+      connection.run('UPDATE paper_bodies SET body = ? WHERE n = ?', [renamed, former]);
     }
     moved++;
   }

@@ -1,8 +1,9 @@
 /** Questions on papers and their citations. All answers are in the order of SQLite's BINARY collation: code points. */
+
 import type { Citation, Influence, NeighbourDirection } from '../../model/citation.ts';
-import type { StoredPaper } from '../../model/paper.ts';
 import { type Connection, isStorable } from '../../sqlite/connection.ts';
 import { idList, parsedBody } from '../../sqlite/documents.ts';
+import { unpackPaper } from '../../sqlite/packed.ts';
 import { compareCodePoints } from '../code-points.ts';
 import type { CountedPaper, Expansion, Page, PaperOutline, StoreStats } from '../graph-store.ts';
 
@@ -12,14 +13,15 @@ const asked = `json_each(?1) AS list CROSS JOIN papers AS p
 
 export function readPapers(connection: Connection, ids: readonly string[]): Map<string, CountedPaper> {
   const keys = [...new Set(ids)].filter(isStorable);
-  const rows = connection.all<[number, string, number, number]>(
-    `SELECT list.key, b.body, p.reference_count, p.citation_count FROM ${asked} CROSS JOIN paper_bodies AS b ON b.n = p.n`,
+  const rows = connection.all<[number, string, string, number, number]>(
+    `SELECT list.key, p.id, b.body, p.reference_count, p.citation_count FROM ${asked} CROSS JOIN paper_bodies AS b ON b.n = p.n`,
     [JSON.stringify(keys)],
   );
   const papers = new Map<string, CountedPaper>();
-  for (const [place, body, references, citations] of rows) {
-    const paper = parsedBody<StoredPaper>(connection, body);
-    if (paper !== undefined) papers.set(keys[place]!, Object.assign(paper, { counts: { references, citations } }));
+  for (const [place, id, body, references, citations] of rows) {
+    const paper = parsedBody(connection, body);
+    if (paper !== undefined)
+      papers.set(keys[place]!, Object.assign(unpackPaper(id, paper), { counts: { references, citations } }));
   }
   return papers;
 }

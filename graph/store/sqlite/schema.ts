@@ -1,6 +1,6 @@
 /**
  * The graph's tables. Inside, papers are numbers; outside, ids. What a query needs is a column, the rest of a row is its
- * `body`: the whole object as JSON with sorted keys, so that two rows are the same exactly when their bodies are.
+ * `body`: the whole object as JSON with sorted keys, or packed, so that two rows are the same when their bodies are.
  *
  * `papers` is narrow on purpose: the topology and every count are read from it and from `citations` alone.
  */
@@ -83,4 +83,10 @@ const versionMarks = 'CREATE TABLE version_marks (version INTEGER PRIMARY KEY, m
 /** Small enough to stay in the cache while a search ranks thousands of papers. */
 const oftenCited = 'CREATE INDEX papers_often_cited ON papers (n, citation_count) WHERE citation_count >= 4';
 
-export const graphPart: SchemaPart = { name: 'graph', steps: [tables, recentChanges, stubs, versionMarks, oftenCited] };
+/** Bodies may be arrays from here on (`graph/sqlite/packed.ts`), so earlier releases must refuse the file. No row changes. */
+const packedBodies = () => {};
+
+export const graphPart: SchemaPart = {
+  name: 'graph',
+  steps: [tables, recentChanges, stubs, versionMarks, oftenCited, packedBodies],
+};

@@ -1,9 +1,11 @@
 /** Whole-graph streams: read in pages, all from one transaction, so that they show one moment of the store. */
+
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Citation } from '../../model/citation.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import type { Connection } from '../../sqlite/connection.ts';
-import { parsedBodies } from '../../sqlite/documents.ts';
+import { parsedBody } from '../../sqlite/documents.ts';
+import { unpackPaper } from '../../sqlite/packed.ts';
 import type { TopologyRow } from '../graph-store.ts';
 import { type CitationRow, toCitations, withInfluence } from './read-papers.ts';
 
@@ -67,10 +69,10 @@ export const paperStream: StreamKind<StoredPaper, string> = {
          WHERE p.id > ? ORDER BY p.id LIMIT ${batchSize}`,
       [after],
     );
-    const items = parsedBodies<StoredPaper>(
-      connection,
-      rows.map(([, body]) => body),
-    );
+    const items = rows.flatMap(([id, body]) => {
+      const paper = parsedBody(connection, body);
+      return paper === undefined ? [] : unpackPaper(id, paper);
+    });
     return { items, next: rows.length < batchSize ? undefined : rows.at(-1)![0] };
   },
 };

@@ -1,8 +1,10 @@
 /** Writing papers and their aliases, within a transaction that the caller holds. */
+
 import { StemmaError } from '../../model/errors.ts';
 import type { Alias, StoredPaper } from '../../model/paper.ts';
 import { type Connection, type SqlValue, storable } from '../../sqlite/connection.ts';
-import { canonicalJson, chunks, idList, parsedBody, runForAll } from '../../sqlite/documents.ts';
+import { canonicalJson, chunks, idList, insertAll, parsedBody } from '../../sqlite/documents.ts';
+import { packPaper, unpackPaper } from '../../sqlite/packed.ts';
 import { searchText } from '../search-text.ts';
 
 /** Row numbers of papers by id; unknown ids are absent. Aliases are not followed. */
@@ -33,9 +35,9 @@ export function writePapers(connection: Connection, papers: readonly StoredPaper
     const fresh: BodiedPaper[] = [];
     for (const paper of part) {
       const stored = known.get(paper.id);
-      const body = canonicalJson(paper);
+      const body = packPaper(paper);
       if (stored === undefined) fresh.push({ paper, body });
-      else if (stored.body !== body) {
+      else if (stored.body !== body && stored.body !== canonicalJson(paper)) {
         updatePaper(connection, paper, { ...stored, newBody: body });
         counts.updated++;
       } else counts.unchanged++;
@@ -66,11 +68,12 @@ function insertPapers(connection: Connection, papers: readonly BodiedPaper[]): v
   if (unnamed !== undefined)
     throw new StemmaError('bad-input', `A paper without an id cannot be stored ("${unnamed.paper.title}").`);
   const [last] = connection.get<[number]>('SELECT coalesce(max(n), 0) FROM papers')!;
-  const insert = (columns: string, rowOf: (one: BodiedPaper) => SqlValue[]) => {
-    const values = columns.split(',').map((_, at) => `row.value ->> ${at}`);
-    const rows = papers.map((one, at) => storable([last + 1 + at, ...rowOf(one)]));
-    runForAll(connection, (all) => `INSERT INTO ${columns} SELECT ${values} FROM ${all}`, rows);
-  };
+  const insert = (into: string, rowOf: (one: BodiedPaper) => SqlValue[]) =>
+    insertAll(
+      connection,
+      `INSERT INTO ${into}`,
+      papers.map((one, at) => storable([last + 1 + at, ...rowOf(one)])),
+    );
   insert('papers (n, id, year, published_on, stub)', ({ paper }) => [paper.id, ...columns(paper)]);
   insert('paper_bodies (n, body)', ({ body }) => [body]);
   insert('paper_words (rowid, words)', ({ paper }) => [searchText(paper)]);
@@ -88,8 +91,8 @@ function updatePaper(
   const words = searchText(paper);
   connection.run('UPDATE papers SET year = ?, published_on = ?, stub = ? WHERE n = ?', [...columns(paper), row.n]);
   connection.run('UPDATE paper_bodies SET body = ? WHERE n = ?', [row.newBody, row.n]);
-  const former = parsedBody<StoredPaper>(connection, row.body);
-  if (former !== undefined && words === searchText(former)) return;
+  const former = parsedBody(connection, row.body);
+  if (former !== undefined && words === searchText(unpackPaper(paper.id, former))) return;
   connection.run('DELETE FROM paper_words WHERE rowid = ?', [row.n]);
   connection.run('INSERT INTO paper_words (rowid, words) VALUES (?, ?)', [row.n, words]);
 }
@@ -128,8 +131,7 @@ export function writeAliases(connection: Connection, aliases: readonly Alias[]):
     connection,
     aliases.flatMap(({ alias, paper }) => [alias, paper]),
   );
-  let changes = 0;
-  for (const { alias, paper } of aliases) {
+  const rows = aliases.map(({ alias, paper }) => {
     const n = numbers.get(paper);
     if (n === undefined) {
       throw new StemmaError('bad-input', `The alias "${alias}" leads to the paper "${paper}", which does not exist.`);
@@ -137,11 +139,8 @@ export function writeAliases(connection: Connection, aliases: readonly Alias[]):
     if (numbers.has(alias)) {
       throw new StemmaError('bad-input', `"${alias}" is the id of a paper and cannot be an alias of "${paper}".`);
     }
-    changes += connection.run(
-      `INSERT INTO aliases (alias, paper) VALUES (?, ?)
-         ON CONFLICT (alias) DO UPDATE SET paper = excluded.paper WHERE paper <> excluded.paper`,
-      [alias, n],
-    ).changes;
-  }
-  return changes;
+    return storable([alias, n]);
+  });
+  const conflict = 'ON CONFLICT (alias) DO UPDATE SET paper = excluded.paper WHERE paper <> excluded.paper';
+  return insertAll(connection, 'INSERT INTO aliases (alias, paper)', rows, conflict);
 }

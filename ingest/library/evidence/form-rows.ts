@@ -1,8 +1,10 @@
 /** Forms as rows of the library, found by the keys that follow from each of them. */
+
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { runForAll } from '../../../graph/sqlite/documents.ts';
+import { insertAll } from '../../../graph/sqlite/documents.ts';
+import { unpackReference } from '../../../graph/sqlite/packed.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
-import { type Form, type FormReader, type Print, withPrints } from '../../works/forms.ts';
+import { type Form, type FormReader, type Print, toPrint, withPrints } from '../../works/forms.ts';
 import type { KnownForm, KnownForms } from '../../works/merge-changes.ts';
 import { hashedKeysOf, hashes } from './form-keys.ts';
 import { hashKey } from './key-hash.ts';
@@ -35,8 +37,11 @@ type Columns = readonly [
   rule: string,
   body: string | null,
   record: string | null,
+  string: string | null,
 ];
-const columns = 'f.n, f.component, f.work, f.rule, f.body, r.body';
+/** Most forms are printed once. They have no body: it follows from that string. */
+const columns = `f.n, f.component, f.work, f.rule, f.body, r.body,
+  iif(f.body IS NULL AND f.record IS NULL, (SELECT body FROM reference_strings WHERE form = f.n), NULL)`;
 
 /** Rows that were read are kept, so that a merge reads each once; for one transaction. */
 export class FormRows implements KnownForms {
@@ -110,14 +115,13 @@ export class FormRows implements KnownForms {
   write(forms: readonly PlacedForm[]): number[] {
     let [next] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) + 1 FROM forms')!;
     const numbers = forms.map(({ n }) => n ?? next++);
-    runForAll(
+    insertAll(
       this.#connection,
-      (rows) => `INSERT OR REPLACE INTO forms (n, component, work, record, rule, body) SELECT row.value ->> 0,
-        row.value ->> 1, row.value ->> 2, row.value ->> 3, row.value ->> 4, row.value ->> 5 FROM ${rows}`,
-      forms.map(({ component, work, record, rule, form }, at) => [
-        ...[numbers[at]!, component, work, record ?? null, rule],
-        record === undefined ? JSON.stringify(toBody(form)) : null,
-      ]),
+      'INSERT OR REPLACE INTO forms (n, component, work, record, rule, body)',
+      forms.map(({ n, component, work, record, rule, form }, at) => {
+        const hasBody = record === undefined && (n !== undefined || form.strings > 1);
+        return [numbers[at]!, component, work, record ?? null, rule, hasBody ? JSON.stringify(toBody(form)) : null];
+      }),
     );
     const keyed = forms.flatMap(({ n, form }, at) => (n === undefined ? [[numbers[at], hashedKeysOf(form)]] : []));
     // In the order of the table, which is many times larger than what is new.
@@ -161,13 +165,13 @@ export class FormRows implements KnownForms {
     for (const row of read) this.#toRow(row);
   }
 
-  #toRow([n, component, work, rule, body, record]: Columns): FormRow {
+  #toRow([n, component, work, rule, body, record, string]: Columns): FormRow {
     const known = this.#rows.get(n);
     if (known !== undefined) return known;
     const form =
-      body === null
-        ? this.#reader.ofRecord(JSON.parse(record!) as SourceRecord)
-        : this.#fromBody(JSON.parse(body) as PrintedBody);
+      record !== null
+        ? this.#reader.ofRecord(JSON.parse(record) as SourceRecord)
+        : this.#fromBody(body === null ? bodyOfString(string!) : (JSON.parse(body) as PrintedBody));
     const row = { n, component, work, rule, form };
     this.#rows.set(n, row);
     return row;
@@ -197,5 +201,17 @@ function toBody({ comparable, identifiers, wholeString, prints, locator }: Form)
     prints,
     ...(locator && { print: locator.print }),
     ...(wholeString === null ? {} : { isUntitled: true }),
+  };
+}
+
+function bodyOfString(text: string): PrintedBody {
+  const string = unpackReference(text);
+  const { year, identifiers, print, title } = string;
+  return {
+    year,
+    identifiers,
+    prints: [toPrint(string)],
+    ...(print && { print }),
+    ...(title === null && { isUntitled: true }),
   };
 }

@@ -1,6 +1,8 @@
 /** Records and the strings of their reference lists as rows, as sources and lists gave them. */
+
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { idList, runForAll } from '../../../graph/sqlite/documents.ts';
+import { idList, insertAll, runForAll } from '../../../graph/sqlite/documents.ts';
+import { packReference, unpackReference } from '../../../graph/sqlite/packed.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 
 /** What comes and what goes. A record that changes does both. */
@@ -8,8 +10,6 @@ export interface EvidenceChanges {
   readonly added: Evidence;
   readonly removed: Evidence;
 }
-
-type StringBody = Omit<SourceReference, 'record' | 'order'>;
 
 export class RecordRows {
   readonly #connection: Connection;
@@ -35,15 +35,16 @@ export class RecordRows {
 
   /** The strings of these records, by record and place. */
   strings(keys: readonly string[]): Map<string, Map<number, SourceReference>> {
-    const rows = this.#connection.all<[string, number, string]>(
-      `SELECT r.key, s.position, s.body FROM json_each(?) AS asked CROSS JOIN source_records AS r ON r.key = asked.value
-         CROSS JOIN reference_strings AS s ON s.record = r.n`,
-      [idList(keys)],
+    const keyOf = new Map([...this.rowsOf(keys)].map(([key, n]) => [n, key]));
+    const rows = this.#connection.all<[number, number, string]>(
+      'SELECT s.record, s.position, s.body FROM json_each(?) AS asked CROSS JOIN reference_strings AS s ON s.record = asked.value',
+      [JSON.stringify([...keyOf.keys()])],
     );
     const strings = new Map<string, Map<number, SourceReference>>();
-    for (const [record, order, body] of rows) {
+    for (const [n, order, body] of rows) {
+      const record = keyOf.get(n)!;
       const own = strings.get(record) ?? new Map<number, SourceReference>();
-      strings.set(record, own.set(order, { record, order, ...(JSON.parse(body) as StringBody) }));
+      strings.set(record, own.set(order, { record, order, ...unpackReference(body) }));
     }
     return strings;
   }
@@ -51,12 +52,11 @@ export class RecordRows {
   writeRecords({ added, removed }: EvidenceChanges): void {
     const kept = new Set(added.records.map(({ key }) => key));
     const gone = removed.records.filter(({ key }) => !kept.has(key)).map(({ key }) => key);
-    runForAll(
+    insertAll(
       this.#connection,
-      (rows) => `INSERT INTO source_records (key, source, body)
-        SELECT row.value ->> 0, row.value ->> 1, row.value ->> 2 FROM ${rows} WHERE true
-        ON CONFLICT (key) DO UPDATE SET source = excluded.source, body = excluded.body`,
+      'INSERT INTO source_records (key, source, body)',
       added.records.map((record) => [record.key, record.source, JSON.stringify(record)]),
+      'ON CONFLICT (key) DO UPDATE SET source = excluded.source, body = excluded.body',
     );
     // A record whose strings stay goes without its body.
     this.#connection.run('UPDATE source_records SET body = NULL WHERE key IN (SELECT value FROM json_each(?))', [
@@ -105,14 +105,10 @@ export class RecordRows {
         `DELETE FROM reference_strings WHERE (record, position) IN (SELECT row.value ->> 0, row.value ->> 1 FROM ${all})`,
       removed.references.map(({ record, order }) => [rowOf(record), order]),
     );
-    runForAll(
+    insertAll(
       this.#connection,
-      (all) => `INSERT INTO reference_strings (record, position, form, body)
-        SELECT row.value ->> 0, row.value ->> 1, row.value ->> 2, row.value ->> 3 FROM ${all}`,
-      added.references.map((reference) => {
-        const { record, order, ...body } = reference;
-        return [rowOf(record), order, formOf(reference), JSON.stringify(body)];
-      }),
+      'INSERT INTO reference_strings (record, position, form, body)',
+      added.references.map((one) => [rowOf(one.record), one.order, formOf(one), packReference(one)]),
     );
     const emptied = [...removed.references, ...removed.records.map(({ key }) => ({ record: key }))];
     this.#connection.run(

@@ -18,15 +18,22 @@ export function carryKeys(
 ): string[] {
   const owners = aliases.map(({ alias, paper }) => [alias, paper] as const);
   const moved = keys.move(new Map([...owners, ...successors]));
-  const claimed = keys.setOwn(new Map(works.map((work) => [work.paper.id, ownKeys(work)])));
-  const known = keys.of(works.map(({ paper }) => paper.id));
+  const known = keys.haveOwn(works.map(({ paper }) => paper.id));
+  const own = works.map((work) => [work.paper.id, ownKeys(work)] as const);
+  const claimed = keys.setOwn(new Map(own.filter(([id, all]) => all.length > 0 || known.get(id) === true)));
+  for (const id of claimed) known.delete(id);
+  for (const id of keys.of(claimed).keys()) known.set(id, true);
   const fresh = works.filter(({ paper }) => !known.has(paper.id)).sort((a, b) => weight(b.forms) - weight(a.forms));
   const returned = keys.giveBack(
     new Map(fresh.flatMap(({ paper: { id }, aliases: all }) => [id, ...all].map((name) => [name, id]))),
   );
   const merged = new Set(works.map(({ paper }) => paper.id));
-  const displaced = find(claimed.filter((id) => !merged.has(id)));
-  return [...moved, ...claimed, ...returned, ...keys.assign([...fresh.flatMap(described), ...displaced.values()])];
+  const displaced = [...find(claimed.filter((id) => !merged.has(id))).values()];
+  const assigned = keys.assign(
+    [...fresh.flatMap(described), ...displaced],
+    [...returned, ...displaced.map(({ id }) => id)],
+  );
+  return [...moved, ...claimed, ...returned, ...assigned];
 }
 
 /** Gives keys to imported papers. One that is only named by a citation waits for its description. */

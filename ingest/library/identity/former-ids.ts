@@ -23,6 +23,7 @@ export class FormerIds {
 
   /** @param owners paper ids by present id or alias */
   aliasesOf(owners: ReadonlyMap<string, string>): Alias[] {
+    if (this.#isEmpty()) return [];
     const rows = this.#connection.all<[string, string]>(
       `SELECT f.id, f.now FROM json_each(?) AS asked CROSS JOIN former_ids AS f ON f.now = asked.value
          WHERE NOT EXISTS (SELECT 1 FROM imported_papers WHERE id = f.id) ORDER BY f.id`,
@@ -49,7 +50,7 @@ export class FormerIds {
 
   /** Forgets ids that evidence gives again. */
   remove(ids: readonly string[]): void {
-    if (this.#connection.get('SELECT 1 FROM former_ids LIMIT 1') === undefined) return;
+    if (this.#isEmpty()) return;
     this.#connection.run('DELETE FROM former_ids WHERE id IN (SELECT value FROM json_each(?))', [idList(ids)]);
   }
 
@@ -59,5 +60,9 @@ export class FormerIds {
     const renamed = (pairs: Decided['same']) =>
       pairs.map(([a, b]) => [present.get(a) ?? a, present.get(b) ?? b] as const).filter(([a, b]) => a !== b);
     return present.size === 0 ? { same, different } : { same: renamed(same), different: renamed(different) };
+  }
+
+  #isEmpty(): boolean {
+    return this.#connection.get('SELECT 1 FROM former_ids LIMIT 1') === undefined;
   }
 }

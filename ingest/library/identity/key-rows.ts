@@ -7,7 +7,7 @@ import { groupBy } from '../../../graph/model/group-by.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { baseKey, numberedKey } from '../../../graph/names/citation-keys.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { idList, runForAll } from '../../../graph/sqlite/documents.ts';
+import { idList, insertAll } from '../../../graph/sqlite/documents.ts';
 
 /** `own`: a bibliography of the user has the key. `formerlyOwn`: none has it any more, and none has another for the paper. */
 const ranks = { made: 0, formerlyOwn: 1, own: 2 } as const;
@@ -35,6 +35,11 @@ export class KeyRows {
     return new Map([...this.#rows(ids)].map(([id, [first]]) => [id, first![1]]));
   }
 
+  /** Of the papers that have a key: whether one of theirs is, or was, the user's own. */
+  haveOwn(ids: readonly string[]): Map<string, boolean> {
+    return new Map([...this.#rows(ids)].map(([id, [first]]) => [id, first![2] !== ranks.made]));
+  }
+
   /** The keys that each paper had before its present one, by paper id. */
   formerOf(ids: readonly string[]): Map<string, string[]> {
     return new Map([...this.#rows(ids)].map(([id, rows]) => [id, rows.slice(1).map(([, key]) => key)]));
@@ -53,7 +58,7 @@ export class KeyRows {
 
   /** @returns a function that ends the watch, and tells which keys were replaced meanwhile */
   watch(): () => ChangedKey[] {
-    const [last] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) FROM citation_keys')!;
+    const last = this.#lastRow();
     const papers = new Map<string, string>();
     this.#watched = { last, papers, seen: new Set() };
     return () => {
@@ -66,20 +71,23 @@ export class KeyRows {
 
   /** Stores keys by paper id, except those that are taken. */
   add(keys: Iterable<readonly [paper: string, key: string]>): void {
-    runForAll(
-      this.#connection,
-      (rows) => `INSERT OR IGNORE INTO citation_keys (paper, key) SELECT row.value ->> 0, row.value ->> 1 FROM ${rows}`,
-      [...keys],
-    );
+    insertAll(this.#connection, 'INSERT OR IGNORE INTO citation_keys (paper, key)', [...keys]);
   }
 
-  /** Gives a key to each of these papers that has none. Of papers with one base key, the first gets it without a letter. */
-  assign(papers: readonly StoredPaper[]): string[] {
-    const fresh = this.#without(papers);
-    const bases = new Map(fresh.map((paper) => [paper.id, baseKey(paper)]));
+  /**
+   * Gives a key to each of these papers that has none. Of papers with one base key, the first gets it without a letter.
+   * @param mayHaveOne ids of those that may have a key already
+   */
+  assign(papers: readonly StoredPaper[], mayHaveOne = papers.map(({ id }) => id)): string[] {
+    const known = this.#rows(mayHaveOne);
+    const bases = new Map(papers.filter(({ id }) => !known.has(id)).map((paper) => [paper.id, baseKey(paper)]));
+    const before = this.#lastRow();
     this.add(bases);
+    const added = new Set(
+      this.#connection.all<[string]>('SELECT paper FROM citation_keys WHERE n > ?', [before]).map(([id]) => id),
+    );
     const last = new Map<string, number>();
-    for (const { id } of this.#without(fresh)) {
+    for (const id of [...bases.keys()].filter((one) => !added.has(one))) {
       const base = bases.get(id)!;
       last.set(base, this.#freeNumber(base, last.get(base) ?? 0));
       this.add([[id, numberedKey(base, last.get(base)!)]]);
@@ -140,11 +148,10 @@ export class KeyRows {
       changed.push(paper, holder);
     }
     this.#noteKeys(changed);
-    runForAll(
+    insertAll(
       this.#connection,
-      (rows) => `INSERT OR REPLACE INTO citation_keys (paper, key, rank)
-        SELECT row.value ->> 0, row.value ->> 1, ${ranks.own} FROM ${rows}`,
-      granted,
+      'INSERT OR REPLACE INTO citation_keys (paper, key, rank)',
+      granted.map((row) => [...row, ranks.own]),
     );
     for (const [, ...reserved] of this.#rows([...before.keys()]).values()) {
       for (const [, key, rank] of reserved) if (rank === ranks.formerlyOwn) this.#rank(key, ranks.made);
@@ -161,9 +168,8 @@ export class KeyRows {
     for (const id of ids) seen.add(id);
   }
 
-  #without(papers: readonly StoredPaper[]): StoredPaper[] {
-    const known = this.#rows(papers.map(({ id }) => id));
-    return papers.filter(({ id }) => !known.has(id));
+  #lastRow(): number {
+    return this.#connection.get<[number]>('SELECT coalesce(max(n), 0) FROM citation_keys')![0];
   }
 
   /** By paper, its key first. */

@@ -90,6 +90,7 @@ export class ImportRows {
   }
 
   referencesOf(ids: readonly string[]): ImportedReferences[] {
+    if (this.#isEmpty()) return [];
     const rows = this.#connection.all<[string, string, string | null]>(
       `SELECT i.id, i.source, (SELECT json_group_array(cited.id) FROM json_each(i.cites) AS c
            CROSS JOIN imported_papers AS cited ON cited.n = c.value)
@@ -107,6 +108,7 @@ export class ImportRows {
 
   /** What becomes of imported papers when works get or lose their ids. */
   affected({ rows, before, aliases, aliasesBefore }: ReplacedWorks): Pick<Changes, 'moves' | 'papers'> {
+    if (this.#isEmpty()) return { moves: [], papers: [] };
     const had = (id: string) => before.has(id) || aliasesBefore.has(id);
     const gained = [...rows.keys(), ...aliases.keys()].filter((id) => !had(id));
     const lost = [...before, ...aliasesBefore.keys()].filter((id) => !rows.has(id) && !aliases.has(id));
@@ -116,6 +118,10 @@ export class ImportRows {
     });
     const free = this.#known(lost);
     return { moves: joined, papers: free.length === 0 ? [] : [...free, ...this.#citing(free)] };
+  }
+
+  #isEmpty(): boolean {
+    return this.#connection.get('SELECT 1 FROM imported_papers LIMIT 1') === undefined;
   }
 
   #known(ids: readonly string[]): string[] {

@@ -20,5 +20,11 @@ export function fromLineItem(
 }
 
 function forLookUp({ raw, references, record, ...mention }: PaperMention): PaperMention {
-  return record === undefined ? mention : { ...mention, record: { ...record, title: '', authors: [], abstract: null } };
+  if (record === undefined) return mention;
+  const { type, year, print } = record;
+  const blank = { title: '', authors: [], publishedOn: null, venue: null, abstract: null, identifiers: {}, url: null };
+  return {
+    ...mention,
+    record: { ...blank, type, year, ...(print?.pages !== undefined && { print: { pages: print.pages } }) },
+  };
 }

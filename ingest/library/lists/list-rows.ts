@@ -3,11 +3,12 @@
 import { groupBy } from '../../../graph/model/group-by.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import { type Connection, isStorable, type SqlValue } from '../../../graph/sqlite/connection.ts';
-import { bodies, canonicalJson, idList, runForAll } from '../../../graph/sqlite/documents.ts';
+import { bodies, canonicalJson, idList, insertAll } from '../../../graph/sqlite/documents.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';
 import { hashKey } from '../evidence/key-hash.ts';
 import { keepMatches } from '../schema.ts';
 import { fromLineItem, toLineItem } from './line-item.ts';
+import { fromStoredText, toStoredText } from './list-text.ts';
 
 /** A list without its text, which may have many megabytes. */
 export type ListHead = Omit<ReadingList, 'text'>;
@@ -73,6 +74,7 @@ export class ListRows {
     return bodies<ListHead>(this.#connection, 'SELECT body FROM read_lists WHERE id = ?', [id])[0];
   }
 
+  /** As stored: a compressed text has about three times as many characters. */
   textLength(id: string): number {
     return this.#connection.get<[number]>('SELECT octet_length(text) FROM read_lists WHERE id = ?', [id])?.[0] ?? 0;
   }
@@ -127,7 +129,7 @@ export class ListRows {
       list.id,
       list.origin,
       canonicalJson(list),
-      text.replaceAll('\0', ''),
+      toStoredText(text),
     ]);
   }
 
@@ -222,10 +224,8 @@ export class ListRows {
   #insert(list: string, lines: ReadonlyMap<number, KeyedEntry>): Map<number, string> {
     const all = [...lines];
     const written = new Map(all.map(([at, { entry }]) => [at, canonicalJson(entry)]));
-    const insert = (into: string, rows: readonly (readonly SqlValue[])[]) => {
-      const values = into.split(',').map((_, at) => `row.value ->> ${at}`);
-      runForAll(this.#connection, (from) => `INSERT OR IGNORE INTO ${into} SELECT ${values} FROM ${from}`, rows);
-    };
+    const insert = (into: string, rows: readonly (readonly SqlValue[])[]) =>
+      insertAll(this.#connection, `INSERT OR IGNORE INTO ${into}`, rows);
     insert(
       'list_lines (list, position, key, prints, body, told, item)',
       all.map(([at, { entry, prints = false, told = [], item }]) => [
@@ -250,5 +250,6 @@ export class ListRows {
 }
 
 function toList([body, text]: ListRow): ReadingList {
-  return { ...(JSON.parse(body) as ListHead), text };
+  const head = JSON.parse(body) as ListHead;
+  return { ...head, text: fromStoredText(text, head.id) };
 }

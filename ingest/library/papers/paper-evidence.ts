@@ -1,8 +1,10 @@
 /** What the library has on single papers: their records and strings, and the row and the citations that follow from them. */
+
 import type { Citation } from '../../../graph/model/citation.ts';
 import type { Alias, PaperRecord, ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList } from '../../../graph/sqlite/documents.ts';
+import { unpackReference } from '../../../graph/sqlite/packed.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import { combineInfluence } from '../../works/influence.ts';
 import { confidenceOf } from '../../works/merge-forms.ts';
@@ -101,7 +103,7 @@ export class PaperEvidence {
          WHERE r.key = ? ORDER BY s.position`,
       [record],
     );
-    return rows.map(([order, body]) => ({ ...(JSON.parse(body) as SourceReference), record, order }));
+    return rows.map(([order, body]) => ({ ...unpackReference(body), record, order }));
   }
 
   /** The strings that were taken to mean this paper, by record key and order. */
@@ -121,7 +123,7 @@ export class PaperEvidence {
       parameters,
     );
     return rows.map(([record, order, body, rule, means, owner]) => ({
-      ...(JSON.parse(body) as Omit<SourceReference, 'record' | 'order'>),
+      ...unpackReference(body),
       record,
       order,
       ...meaningOf(rule, means, owner),
@@ -139,7 +141,7 @@ export class PaperEvidence {
     const found = this.find(ids);
     const byId = new Map([...found.values()].map((paper) => [paper.id, paper]));
     for (const [id, citationKey] of new KeyRows(this.#connection).of([...byId.keys()]))
-      byId.set(id, { ...byId.get(id)!, citationKey });
+      Object.assign(byId.get(id)!, { citationKey });
     const papers = [...byId.values()];
     return { papers, gone: ids.filter((id) => found.get(id)?.id !== id) };
   }
@@ -185,7 +187,7 @@ export class PaperEvidence {
     for (const [citing, cited, record, source, influence] of this.#printed(ids)) {
       const pair = pairOf(citing, cited);
       pair.sources.add(source);
-      if (influence !== null) pair.strings.push({ record, influence: JSON.parse(influence) as object });
+      if (influence !== null) pair.strings.push({ record: record!, influence: JSON.parse(influence) as object });
     }
     const imported = this.#imports.referencesOf([...ownerOf.keys()]);
     const cited = this.#works.find([...new Set(imported.flatMap((one) => one.cited))]);
@@ -199,22 +201,25 @@ export class PaperEvidence {
       citing,
       cited: to,
       sources: [...sources].sort(),
-      ...combineInfluence(strings),
+      ...(strings.length > 0 && combineInfluence(strings)),
     }));
   }
 
   #printed(ids: readonly string[]) {
-    return this.#connection.all<[string, string, string, string, string | null]>(
-      `SELECT own.id, w.id, r.key, r.source, json_extract(s.body, '$.influence')
+    return this.#connection.all<[string, string, string | null, string, string | null]>(
+      `SELECT own.id, w.id, iif(${mayTell}, r.key, NULL), r.source, iif(${mayTell}, json_extract(s.body, '$.influence'), NULL)
          FROM json_each(?) AS asked CROSS JOIN works AS own ON own.id = asked.value
-         CROSS JOIN forms AS of ON of.work = own.n CROSS JOIN reference_strings AS s ON s.record = of.record
-         CROSS JOIN source_records AS r ON r.n = s.record CROSS JOIN forms AS f ON f.n = s.form
+         CROSS JOIN forms AS of ON of.work = own.n CROSS JOIN source_records AS r ON r.n = of.record
+         CROSS JOIN reference_strings AS s ON s.record = r.n CROSS JOIN forms AS f ON f.n = s.form
          CROSS JOIN works AS w ON w.n = f.work
-       WHERE w.n <> own.n ORDER BY r.key, s.position`,
+       WHERE w.n <> own.n ORDER BY 3, s.position`,
       [idList(ids)],
     );
   }
 }
+
+/** A packed reference tells nothing of its influence. */
+const mayTell = "s.body GLOB '{*'";
 
 interface ToldString {
   readonly record: string;

@@ -1,8 +1,10 @@
 /** Reads, for many works at once, what an export needs to describe one version of each. */
+
 import type { VersionEvidence } from '../../../graph/engine/library-view.ts';
 import { groupBy } from '../../../graph/model/group-by.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList } from '../../../graph/sqlite/documents.ts';
+import { fieldOf, unpackReference } from '../../../graph/sqlite/packed.ts';
 
 /** Of one work. More would not change what they agree on. */
 const maxReferences = 40;
@@ -17,7 +19,7 @@ UNION ALL
 SELECT w.id, iif(r.body IS NULL AND r.key NOT GLOB 'kept:*', 'line', 'reference'), s.body,
     coalesce(s.body ->> 'takenFrom', r.key || ' ' || s.position)
   FROM ${ofWorks} CROSS JOIN reference_strings AS s ON s.form = f.n CROSS JOIN source_records AS r ON r.n = s.record
-  WHERE (r.body IS NULL AND r.key NOT GLOB 'kept:*') OR coalesce(s.body ->> 'title', s.body ->> 'year') IS NOT NULL`;
+  WHERE (r.body IS NULL AND r.key NOT GLOB 'kept:*') OR coalesce(${fieldOf('s.body', 'title')}, ${fieldOf('s.body', 'year')}) IS NOT NULL`;
 
 export function versionEvidence(connection: Connection, ids: readonly string[]): Map<string, VersionEvidence> {
   const byWork = groupBy(
@@ -31,14 +33,14 @@ export function versionEvidence(connection: Connection, ids: readonly string[]):
         rows
           .filter(([, kind, , key], at) => kind === wanted && key !== rows[at - 1]?.[3])
           .slice(0, limit)
-          .map(([, , body]) => JSON.parse(body));
-      const records = bodies('record').map((record) => ({ ...record, paper }));
+          .map(([, , body]) => body);
+      const records = bodies('record').map((record) => ({ ...JSON.parse(record), paper }));
       return [
         paper,
         {
           records,
-          references: bodies('reference', maxReferences),
-          listed: bodies('line').map((line) => line.identifiers),
+          references: bodies('reference', maxReferences).map(unpackReference),
+          listed: bodies('line').map((line) => unpackReference(line).identifiers),
         },
       ];
     }),

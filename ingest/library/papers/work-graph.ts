@@ -1,5 +1,7 @@
 /** The library's works and who cites whom, by row number: for questions on all of them. */
+
 import type { Connection } from '../../../graph/sqlite/connection.ts';
+import { fieldOf } from '../../../graph/sqlite/packed.ts';
 
 export type WorkCitation = readonly [citing: number, cited: number];
 
@@ -20,7 +22,7 @@ export class WorkGraph {
   works(): OutlinedWork[] {
     return this.#connection
       .all<[string, string, number | null, number]>(
-        "SELECT id, json_extract(body, '$.title'), json_extract(body, '$.year'), stub FROM works ORDER BY id",
+        `SELECT id, ${fieldOf('body', 'title')}, ${fieldOf('body', 'year')}, stub FROM works ORDER BY id`,
       )
       .map(([id, title, year, stub]) => ({ id, title, year, isStub: stub === 1 }));
   }

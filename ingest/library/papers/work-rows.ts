@@ -2,7 +2,8 @@
 
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { idList, runForAll } from '../../../graph/sqlite/documents.ts';
+import { idList, insertAll } from '../../../graph/sqlite/documents.ts';
+import { packPaper, unpackPaper } from '../../../graph/sqlite/packed.ts';
 import type { MergedForms } from '../../works/merge-forms.ts';
 
 /** Works that a merge replaced, and those in their place. */
@@ -57,11 +58,11 @@ export class WorkRows {
         [list],
       ),
     );
-    const bodies = new Map(works.map(({ paper }) => [paper.id, JSON.stringify(paper)]));
+    const bodies = new Map(works.map(({ paper }) => [paper.id, toBody(paper)]));
     const owners = new Map(aliases.map(({ alias, paper }) => [alias, paper]));
     const leaving = [...known.keys()].filter((id) => !bodies.has(id));
     const changed = new Set([
-      ...[...bodies].filter(([id, body]) => known.get(id)?.body !== body).map(([id]) => id),
+      ...[...bodies].filter(([id, body]) => !isSameBody(id, known.get(id)?.body, body)).map(([id]) => id),
       ...[...owners].filter(([alias, id]) => aliasesBefore.get(alias) !== id).map(([, id]) => id),
       ...[...aliasesBefore].filter(([alias, id]) => owners.get(alias) !== id && bodies.has(id)).map(([, id]) => id),
     ]);
@@ -72,17 +73,16 @@ export class WorkRows {
     this.#connection.run('DELETE FROM works WHERE n IN (SELECT value FROM json_each(?))', [rowsOf(leaving)]);
     let [next] = this.#connection.get<[number]>('SELECT coalesce(max(n), 0) + 1 FROM works')!;
     const rows = new Map(works.map(({ paper: { id } }) => [id, known.get(id)?.n ?? next++]));
-    runForAll(
+    insertAll(
       this.#connection,
-      (all) => `INSERT OR REPLACE INTO works (n, id, stub, body)
-        SELECT row.value ->> 0, row.value ->> 1, row.value ->> 2, row.value ->> 3 FROM ${all}`,
+      'INSERT OR REPLACE INTO works (n, id, stub, body)',
       works
         .filter(({ paper }) => changed.has(paper.id))
         .map(({ paper: { id, status } }) => [rows.get(id)!, id, Number(status === 'stub'), bodies.get(id)!]),
     );
-    runForAll(
+    insertAll(
       this.#connection,
-      (all) => `INSERT OR REPLACE INTO work_aliases (alias, work) SELECT row.value ->> 0, row.value ->> 1 FROM ${all}`,
+      'INSERT OR REPLACE INTO work_aliases (alias, work)',
       [...owners].filter(([, id]) => changed.has(id)).map(([alias, id]) => [alias, rows.get(id)!]),
     );
     return {
@@ -107,21 +107,21 @@ export class WorkRows {
 
   /** By id or alias; keys of the answer are the ids that were asked, unknown ones are absent. */
   find(ids: readonly string[]): Map<string, { readonly n: number; readonly paper: StoredPaper }> {
-    const rows = this.#connection.all<[string, number, string]>(
-      `SELECT asked.value, w.n, w.body FROM json_each(?) AS asked CROSS JOIN works AS w ON w.n = coalesce(
+    const rows = this.#connection.all<[string, number, string, string]>(
+      `SELECT asked.value, w.n, w.id, w.body FROM json_each(?) AS asked CROSS JOIN works AS w ON w.n = coalesce(
          (SELECT work FROM work_aliases WHERE alias = asked.value), (SELECT n FROM works WHERE id = asked.value))`,
       [idList(ids)],
     );
-    return new Map(rows.map(([id, n, body]) => [id, { n, paper: JSON.parse(body) as StoredPaper }]));
+    return new Map(rows.map(([asked, n, id, body]) => [asked, { n, paper: unpackPaper(id, JSON.parse(body)) }]));
   }
 
   /** By row number. */
   numbered(numbers: readonly number[]): Map<number, StoredPaper> {
-    const rows = this.#connection.all<[number, string]>(
-      'SELECT w.n, w.body FROM json_each(?) AS asked CROSS JOIN works AS w ON w.n = asked.value',
+    const rows = this.#connection.all<[number, string, string]>(
+      'SELECT w.n, w.id, w.body FROM json_each(?) AS asked CROSS JOIN works AS w ON w.n = asked.value',
       [JSON.stringify(numbers)],
     );
-    return new Map(rows.map(([n, body]) => [n, JSON.parse(body) as StoredPaper]));
+    return new Map(rows.map(([n, id, body]) => [n, unpackPaper(id, JSON.parse(body))]));
   }
 
   /** Of these works, by id. */
@@ -159,4 +159,14 @@ export class WorkRows {
     )!;
     return { works, stubs };
   }
+}
+
+function toBody(paper: StoredPaper): string {
+  return paper.status === 'stub' ? packPaper(paper) : JSON.stringify(paper);
+}
+
+/** Earlier releases did not pack stubs. */
+function isSameBody(id: string, stored: string | undefined, body: string): boolean {
+  if (stored === undefined || stored === body) return stored === body;
+  return stored.includes('"status":"stub"') && toBody(unpackPaper(id, JSON.parse(stored))) === body;
 }

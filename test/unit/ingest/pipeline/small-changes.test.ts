@@ -85,7 +85,7 @@ describe('a decision', () => {
   });
 
   it('that must be quick stores nothing when a long text would have to be read', async () => {
-    const stores = await storesWith({ ...dois, text: `${dois.text}\n<!-- ${'x '.repeat(160_000)} -->\n` });
+    const stores = await storesWith({ ...dois, text: `${dois.text}\n<!-- ${'x '.repeat(60_000)} -->\n` });
     dropItems(stores);
     const { id, read } = decisionsOn(stores);
     const before = await contentsOf(stores);
