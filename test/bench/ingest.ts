@@ -2,6 +2,7 @@
  * `npm run bench:ingest`: what `stemma ingest` costs offline in an empty home, beside citation-js merely parsing the same BibTeX.
  * The inputs are IEEE VIS's 2,867 papers from the corpus, and made-up papers with the words of their titles.
  * `--only=WORD` runs the inputs with this word in their name.
+ * With files of a Web of Science export as arguments, it measures those instead; `--base=CHECKOUT` adds a built checkout.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,9 +10,16 @@ import { parseArgs } from 'node:util';
 import { bibtexOf, type MadePaper, madePaper, wosExport } from '../support/made-exports.ts';
 import { commandCost, nodeCost } from './command-cost.ts';
 import { requiredPart } from './data/corpus-path.ts';
+import { measureExport } from './real-export.ts';
 
-const { values } = parseArgs({ options: { only: { type: 'string', default: '' } } });
+const options = { only: { type: 'string', default: '' }, base: { type: 'string' } } as const;
+const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const folder = join(import.meta.dirname, '../../../ingest');
+await mkdir(folder, { recursive: true });
+if (positionals.length > 0) {
+  await measureExport(positionals, folder, values.base);
+  process.exit();
+}
 const lines = (await readFile(requiredPart('graphs/vis-1990-2016.jsonl'), 'utf8')).trimEnd().split('\n');
 const vis = lines.map((line) => JSON.parse(line) as MadePaper);
 const words = vis.flatMap(({ title }) => title.match(/\p{L}+/gu) ?? []);
@@ -34,7 +42,6 @@ async function ingestCost(input: string) {
   return commandCost(['ingest', input], { STEMMA_HOME: home });
 }
 
-await mkdir(folder, { recursive: true });
 console.log('| input | stemma ingest | citation-js, parsing | ratio of CPU time |\n| --- | --- | --- | --- |');
 for (const [name, make] of Object.entries(inputs).filter(([each]) => each.includes(values.only))) {
   const file = join(folder, name);

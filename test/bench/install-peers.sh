@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the peers that `npm run bench` compares with, on Debian or Ubuntu: g++, graph-tool, and igraph in an environment
-# of its own under .cache. None is required; what is not there is shown as missing.
+# Installs the peers that `npm run bench` compares with, on Debian or Ubuntu: g++, graph-tool, and igraph and metaknowledge in an
+# environment of their own under .cache. None is required; what is not there is shown as missing.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -15,6 +15,6 @@ fi
 
 python=.cache/bench/python
 [ -x "$python/bin/python" ] || python3 -m venv "$python"
-"$python/bin/python" -m pip install --quiet --disable-pip-version-check igraph numpy
+"$python/bin/python" -m pip install --quiet --disable-pip-version-check igraph numpy metaknowledge==3.4.1
 "$python/bin/python" -c 'import igraph; print("igraph", igraph.__version__)'
 /usr/bin/python3 -c 'import graph_tool; print("graph-tool", graph_tool.__version__)'
