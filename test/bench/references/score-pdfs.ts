@@ -1,4 +1,4 @@
-/** Scores `stemma read --json` on PDFs against the `gold.jsonl` in their folder. */
+/** Scores `stemma read --json` on PDFs against the `gold.jsonl` in their folder, or against other right answers. */
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { distance } from 'fastest-levenshtein';
@@ -20,12 +20,12 @@ export interface Paper {
   readonly references: readonly Reference[];
 }
 
-/** `titles` is a share; `references` and `mentions` are F1. */
-export type PdfScore = Record<'files' | 'titles' | 'references' | 'mentions', number>;
+/** `titles` and `citedTitles`, those of the references, are shares; `references` and `mentions` are F1. */
+export type PdfScore = Record<'files' | 'titles' | 'citedTitles' | 'references' | 'mentions', number>;
 
 /** @param step takes every so many files */
-export function scorePdfs(folder: string, step = 1): PdfScore {
-  const gold = readJsonLines<Paper>(resolve(folder, 'gold.jsonl')).filter((_, at) => at % step === 0);
+export function scorePdfs(folder: string, step = 1, goldFile = resolve(folder, 'gold.jsonl')): PdfScore {
+  const gold = readJsonLines<Paper>(goldFile).filter((_, at) => at % step === 0);
   const command = [resolve('dist/cli/main.js'), 'read', '--json', ...gold.map(({ file }) => file)];
   const output = execFileSync(process.execPath, command, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28 });
   return scorePapers(
@@ -38,12 +38,15 @@ export function scorePdfs(folder: string, step = 1): PdfScore {
 }
 
 export function scorePapers(gold: readonly Paper[], read: readonly Paper[]): PdfScore {
-  const sums = { titles: 0, paired: 0, references: 0, sharedMentions: 0, mentions: 0 };
+  const sums = { titles: 0, titled: 0, titledPaired: 0, paired: 0, references: 0, sharedMentions: 0, mentions: 0 };
   for (const paper of gold) {
     const { title, references = [] } = read.find(({ file }) => file === paper.file) ?? {};
     const pairs = pairUp(paper.references, references);
     sums.titles += Number(isAlike(paper.title, title, 0.9));
     sums.paired += pairs.size;
+    const titled = paper.references.filter((reference) => reference.title);
+    sums.titled += titled.length;
+    sums.titledPaired += titled.filter((reference) => pairs.has(reference)).length;
     sums.references += paper.references.length + references.length;
     if (paper.references.every(({ mentions }) => mentions === undefined)) continue;
     for (const [right, found] of pairs) sums.sharedMentions += Math.min(right.mentions ?? 0, found.mentions ?? 0);
@@ -52,6 +55,7 @@ export function scorePapers(gold: readonly Paper[], read: readonly Paper[]): Pdf
   return {
     files: gold.length,
     titles: sums.titles / gold.length,
+    citedTitles: sums.titledPaired / sums.titled,
     references: (2 * sums.paired) / sums.references,
     mentions: (2 * sums.sharedMentions) / sums.mentions,
   };
