@@ -24,8 +24,9 @@ export function leadingNames(text: string): NameList | null {
 
 /** Null unless the text opens with people and goes on like a reference. */
 export function readOpening(text: string, names = leadingNames(text)): Opening | null {
-  if (names === null || names.evidence <= 0 || !isFollowedByTitle(text, names)) return null;
-  return openingOf(text, withGroup(text, withoutJournal(text, names)));
+  if (names === null || names.evidence <= 0) return null;
+  const people = withoutJournal(text, names);
+  return isFollowedByTitle(text, people) ? openingOf(text, withGroup(text, people)) : null;
 }
 
 export function openingOf(text: string, people: NameList): Opening {
@@ -36,6 +37,14 @@ export function openingOf(text: string, people: NameList): Opening {
 
 /** "Wang, S.-C. J. Am. Chem. Soc.": the last J. begins the journal. */
 function withoutJournal(text: string, people: NameList): NameList {
+  // "P. Tarte, J. Solid State Chem. 93": the last name is the journal.
+  const at = text.lastIndexOf(', J. ', people.end);
+  if (
+    at > 0 &&
+    people.names.at(-1)!.startsWith('J. ') &&
+    /^, J\. (?:\p{Lu}\p{L}+\.? ){1,5}\d{1,3}\b/u.test(text.slice(at))
+  )
+    return { ...people, names: people.names.slice(0, -1), end: at };
   const journal = /\sJ\.\s*$/.exec(text.slice(0, people.end));
   if (journal === null || !/^\s*\p{Lu}\p{Ll}{1,9}\.\s/u.test(text.slice(people.end))) return people;
   const last = people.names.at(-1)!.replace(/\sJ\.(?=\s)/, '');

@@ -23,6 +23,7 @@ export function readingWarnings(
   return [
     ...(items.length === 0 ? [noEntries(skipped.length)] : []),
     ...lostIdentifiers(text, items),
+    ...pastedBibtex(blocks),
     ...unreadLinks(blocks, items),
     ...shortened(unreadReferences(blocks, items)),
   ];
@@ -32,6 +33,12 @@ function noEntries(skipped: number): string {
   if (skipped === 0)
     return 'No entries: the text has no list items, and no paragraph, heading or table row names a paper.';
   return 'No entries: no list item has text of its own (table of contents, images).';
+}
+
+function pastedBibtex(blocks: readonly Block[]): string[] {
+  const [first, second] = blocks.filter(({ content }) => /^@[a-z]+\{[^\s,]+,/i.test(textOf(content)));
+  if (second === undefined) return [];
+  return [`Line ${first!.line} begins BibTeX entries, which are misread as paragraphs. Save them in a .bib file.`];
 }
 
 /** Paragraphs that open with authors and have a date. Next to a reference that was read, one of the two is enough. */

@@ -1,15 +1,16 @@
 /** Turns the tagger's spans into a reading. The grammar splits the names and reads volume and pages. */
 import type { CitationReading } from '../../entry/read-item.ts';
 import { withByline } from '../byline.ts';
+import { isWord } from '../name-forms.ts';
 import { readNames } from '../names.ts';
 import { authorsOf, type Opening } from '../opening.ts';
-import { isAbbreviation, isVenue, printIn, yearIn } from '../publication.ts';
+import { isVenue, printIn, yearIn } from '../publication.ts';
 import { bareTitle, lengthBeforeVenue, venueIn } from '../title-end.ts';
 import { type Field, type Span, tag } from './model.ts';
 
 /** Null if the tagger finds neither a title nor authors, a journal and a volume or page. */
 export function taggedReading(text: string, opening: Opening | null): CitationReading | null {
-  const spans = tag(text, opening);
+  const spans = withWholeJournal(text, tag(text, opening));
   const first = (field: Field) => spans.find((span) => span.field === field);
   const [title, container, date] = [titleSpan(text, spans), first('container'), first('date')];
   const body = title ?? container;
@@ -32,6 +33,15 @@ export function taggedReading(text: string, opening: Opening | null): CitationRe
     ...(print && { print }),
     certainty: 'likely',
   };
+}
+
+/** "A. Berg, Thermochim. Acta 426": a style that puts a comma before the title puts no full stop behind it. */
+function withWholeJournal(text: string, spans: Span[]): Span[] {
+  const at = spans.findIndex(({ field }) => field === 'title');
+  const [title, next] = [spans[at], spans[at + 1]];
+  if (title === undefined || next?.field !== 'container' || spans[at - 1]?.field !== 'author') return spans;
+  const isAbbreviated = /^, \p{Lu}\p{Ll}+\. $/u.test(text.slice(title.start - 2, next.start));
+  return isAbbreviated ? spans.toSpliced(at, 2, { ...next, start: title.start }) : spans;
 }
 
 /** A title in sentence case, then a series or journal in title case. */
@@ -61,7 +71,7 @@ function titleSpan(text: string, spans: readonly Span[]): Span | undefined {
 /** "Fast Paxos. Distributed Computing" is a title and a journal, "Nucl. Instrum. Methods" a journal alone. */
 function opensWithSentence(text: string): boolean {
   const [, first = ''] = /^([^\d,]+?)\. \p{Lu}/u.exec(text) ?? [];
-  return first.split(' ').some((word) => word.length > 3 && !isAbbreviation(word));
+  return first.split(' ').some((word) => word.length > 12 || (word.length > 3 && isWord(word)));
 }
 
 const pairs = ['()', '[]', '“”', '„“', '‘’', '»«', '«»'];
@@ -103,7 +113,9 @@ function venueOf(text: string, spans: readonly Span[], from: number): string | n
   }
   const start =
     edited === undefined ? Math.max(span.start, from + /^\W*(?:[Ii]n:? )?/.exec(rest)![0].length) : from + edited;
-  const name = bareTitle(closed(text, { ...span, start }).replace(/[.,]? (?:Bd|Band|Vol)\b.*|(?<=\p{Ll})\.?\d+$/u, ''));
+  const name = bareTitle(
+    closed(text, { ...span, start }).replace(/[.,]? (?:Bd|Band|Vol)\b.*|(?<=\p{Ll})\.?\d+$| [–—-]$/u, ''),
+  );
   if (text[start + name.length] !== '.') return name;
   // "Proc. SIGMOD" goes on behind its full stop, and "Phys. Rev. Lett." keeps its last.
   if (/^Procs?$/.test(name)) return venueIn(text.slice(start));

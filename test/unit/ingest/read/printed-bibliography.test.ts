@@ -148,3 +148,14 @@ it.each([
 ])('reads volume, issue and pages of %s', (text, volume, issue, pages) => {
   expect(readNumbers(text)).toEqual({ volume, issue, pages });
 });
+
+it('warns of BibTeX that was pasted into a document', async () => {
+  const entry = (key: string) => `<p>@book{${key},</p><p>title={Tides and salt},</p><p>year={1990}</p><p>}</p>`;
+  const { warnings } = await readFileOf(
+    'notes.html',
+    `<html><body><p>Berg, A. (1990). Harbor trouble. London: Routledge.</p>${entry('a')}${entry('b')}</body></html>`,
+  );
+  expect(warnings).toContain(
+    'Line 1 begins BibTeX entries, which are misread as paragraphs. Save them in a .bib file.',
+  );
+});

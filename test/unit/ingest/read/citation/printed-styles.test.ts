@@ -67,6 +67,8 @@ it.each([
   ],
   ['G. Berg et al. [TIDE Collaboration], Phys. Lett. B 716, 1 (2012).', 'G. Berg', 'Phys. Lett. B', '716', '1'],
   ['Berg, Y.; Li, X. Angew. Chem., Int. Ed. 2010, 49, 1234.', 'Y. Berg', 'Angew. Chem., Int. Ed.', '49', '1234'],
+  ['A. Berg, P. Li, J. Solid State Chem. 93 (1991) 341.', 'A. Berg', 'J. Solid State Chem.', '93', '341'],
+  ['A. Berg, P. Li, Thermochim. Acta 426 (2005) 7.', 'A. Berg', 'Thermochim. Acta', '426', '7'],
   ['Berg J and Li J R 1957 Phys. Rev. 108 1175', 'J Berg', 'Phys. Rev.', '108', '1175'],
 ])('finds no title in %s', (text, firstAuthor, venue, volume, pages) => {
   const [reading] = readCitation(text).readings;
