@@ -39,12 +39,12 @@ export function opensWithThemes(papers: readonly Labeled[], themes: readonly unk
   return themes.length > 0 && !haveShortNames(papers);
 }
 
-/** Whether to star the papers of reading lists. After an export was added, nearly every paper with a record is on one. */
+/** Whether to star the papers of reading lists. After an export was added, nearly every paper with a record is on one. Papers without `listed` do not count. */
 export function starsTell(
   papers: readonly { readonly paper: { readonly status: string }; readonly listed?: boolean | undefined }[],
 ): boolean {
   const listed = papers.filter((each) => each.listed === true).length;
-  const others = papers.filter((each) => each.listed !== true && each.paper.status !== 'stub').length;
+  const others = papers.filter((each) => each.listed === false && each.paper.status !== 'stub').length;
   return 9 * others > listed;
 }
 

@@ -1,5 +1,5 @@
 /** What to read to understand a paper or topic, in stages and weeks. */
-import { labelOf } from '../../graph/model/paper-label.ts';
+import { pictureLabel } from '../../graph/layout/picture-labels.ts';
 import type { Api, Paper, Plan, SaidQuestion } from '../api/client.ts';
 import { idsIn, numberIn } from '../state/address.ts';
 import { subjectName } from '../state/paper-words.ts';
@@ -91,7 +91,9 @@ export const planKind: Kind<PlanQuestion, Plan> = {
   async example(papers: readonly Paper[]) {
     const possible = papers.slice(0, famous).filter(({ counts }) => counts.references >= leastReferences);
     const [paper] = possible.sort((a, b) => (b.year ?? 0) - (a.year ?? 0));
-    return paper === undefined ? null : { question: planOf(paper.id), says: `What to read before ${labelOf(paper)}` };
+    return paper === undefined
+      ? null
+      : { question: planOf(paper.id), says: `What to read before ${pictureLabel(paper)}` };
   },
 };
 

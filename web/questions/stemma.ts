@@ -124,7 +124,7 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
   fromAsked,
   async example([paper]) {
     if (paper === undefined || paper.counts.citations === 0) return null;
-    return { question: stemmaOf([paper.id]), says: `What builds on ${labelOf(paper)}` };
+    return { question: stemmaOf([paper.id]), says: `What builds on ${pictureLabel(paper)}` };
   },
 };
 

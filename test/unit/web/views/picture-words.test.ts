@@ -49,6 +49,7 @@ it('stars listed papers only where some papers with a record are not listed', ()
     ['stub', false],
   ].map(([status, listed]) => ({ paper: { status }, listed }));
   expect(starsTell([listed, listed, stub, stub])).toBe(false);
+  expect(starsTell([listed, listed, { paper: other.paper }])).toBe(false);
   expect(starsTell([listed, listed, other])).toBe(true);
 });
 
