@@ -36,15 +36,15 @@ outputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v7
       with:
-        node-version: 22
+        node-version: 24
     - name: Install Stemma
       shell: bash
       working-directory: ${{ github.action_path }}/../../..
       run: npm ci --no-audit --no-fund
     # Answers of metadata services are kept for a month, so that a run asks for what is new.
-    - uses: actions/cache@v4
+    - uses: actions/cache@v6
       with:
         path: ${{ runner.temp }}/stemma/cache
         key: stemma-${{ github.run_id }}
