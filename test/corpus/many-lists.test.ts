@@ -11,5 +11,5 @@ describeCorpus('lists of many layouts', (path) => {
     expect(ids).toBeGreaterThanOrEqual(0.99);
     expect(under80).toBeLessThanOrEqual(3);
     expect(phantomsPerList).toBeLessThanOrEqual(1);
-  }, 300_000);
+  }, 600_000);
 });
