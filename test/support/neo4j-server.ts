@@ -146,7 +146,12 @@ async function administer(lib: string, home: string, words: readonly string[]): 
 const openModules = ['java.nio', 'java.io', 'sun.nio.ch', 'java.util.concurrent'];
 
 /** The better compiler and the check of each class cost more than they gain a server that lives for a minute. */
-const quickStart = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-BytecodeVerificationRemote'];
+const quickStart = [
+  '-XX:TieredStopAtLevel=1',
+  '-XX:+UseSerialGC',
+  '-XX:+UnlockDiagnosticVMOptions',
+  '-XX:-BytecodeVerificationRemote',
+];
 
 async function launch(
   lib: string,
