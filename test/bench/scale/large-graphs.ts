@@ -39,7 +39,8 @@ interface Outline {
 const seed = 42;
 
 export function largeGraph(size: SizeName, corpus: string | undefined): LargeGraph {
-  const real = (size === 'plain' || size === 'field') && corpus !== undefined ? readPapers(join(corpus, 'benchmarks')) : null;
+  const real =
+    (size === 'plain' || size === 'field') && corpus !== undefined ? readPapers(join(corpus, 'benchmarks')) : null;
   if (real === null) {
     return {
       title: `made by the copying model, seed ${seed}`,
