@@ -1,19 +1,21 @@
 import { defineConfig } from 'vitest/config';
 
-/** Tests that start processes, need real data or other programs, let hosts fail, or compare long histories with a model. */
+/** Tests that start processes, need real data or other programs, use the mock server, or compare long histories with a model. */
 const slow = [
-  'test/{cli,corpus,docs,released,tools}/**/*.test.ts',
+  'test/{cli,corpus,docs,recorded,released,tools}/**/*.test.ts',
   'test/api/{docs,made-up-requests}.test.ts',
   'test/unit/borders.test.ts',
   'test/unit/{github,data/build}/*.test.ts',
   'test/unit/graph/engine/hepth.test.ts',
   'test/unit/graph/export/{other-tools,selections,whole-*}.test.ts',
+  'test/unit/graph/lineage/{build-graph,leiden,lineage-dag,strongly-connected,traversal}.test.ts',
   'test/unit/graph/store/crash.test.ts',
   'test/unit/ingest/library/**/{evidence,key}-rows.test.ts',
-  'test/unit/ingest/pipeline/{follow-library,interrupted,orders,topic}.test.ts',
-  'test/unit/ingest/pipeline/import/parquet.test.ts',
-  'test/unit/ingest/pipeline/online/{faults,online,trouble,plain-titles}.test.ts',
+  'test/unit/ingest/pipeline/{follow-library,interrupted,orders,pdfs,topic}.test.ts',
+  'test/unit/ingest/pipeline/import/{import-graph,parquet}.test.ts',
+  'test/unit/ingest/pipeline/{grow,online}/*.test.ts',
   'test/unit/ingest/read/{hostile,real-*}.test.ts',
+  'test/unit/ingest/read/citation/read-citation.test.ts',
   'test/unit/ingest/works/merge-changes.test.ts',
 ];
 
