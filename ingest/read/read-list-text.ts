@@ -1,4 +1,5 @@
 /** The one way from a list's text to its entries, whatever its format. */
+import { withoutColors } from './entry/invisible.ts';
 import type { ReadListResult } from './entry/read-item.ts';
 import { detectFormat, type ListFormat, textFormats } from './formats.ts';
 import { readWithinLimits } from './reading-limits.ts';
@@ -9,9 +10,10 @@ import { readWithinLimits } from './reading-limits.ts';
  * @throws StemmaError `bad-input` for what is no text, `too-large` also for what takes too long, `not-supported` for formats that are known and not read
  */
 export function readListText(
-  text: string,
+  written: string,
   options: { readonly name: string; readonly format?: ListFormat },
 ): ReadListResult & { readonly format: ListFormat } {
+  const text = withoutColors(written);
   const format = options.format ?? detectFormat(text, options.name);
   const { name } = options;
   const { load, read } = textFormats[format];

@@ -51,11 +51,11 @@ describe('stemma', () => {
     const home = await temporaryFolder();
     await writeFile(
       join(home, 'list.md'),
-      '# Red\u001b[31m\n\n## Papers\n- [A \u001b]0;mine\u0007 paper](http://e.org/a.pdf)\n',
+      '# Red\u001b[2J\n\n## Papers\n- [A \u001b]0;mine\u0007 paper](http://e.org/a.pdf)\n',
     );
     const told = [await runCli(['ingest', 'list.md'], { home }), await runCli(['lists'], { home })];
     for (const { stdout, stderr } of told) {
-      expect(stdout).toContain('Red\ufffd[31m: 0 of 1 paper or book');
+      expect(stdout).toContain('Red\ufffd[2J: 0 of 1 paper or book');
       expect(`${stdout}${stderr}`).not.toMatch(/(?!\n)\p{Cc}/u);
     }
   });

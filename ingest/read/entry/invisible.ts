@@ -5,6 +5,12 @@ export function withoutInvisible(text: string): string {
   return text.replace(invisible, '');
 }
 
+/** A terminal's colour codes, as in the saved output of `grep --color`. */
+export function withoutColors(text: string): string {
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape character begins a code
+  return text.replace(/\u001b\[[\d;]*[mK]/g, '');
+}
+
 const space = String.raw`\u00A0\u1680\u2000-\u200A\u202F\u205F\u3000`;
 const blank = String.raw`[ \t${space}\u200B\u200E\u200F\u2060\uFEFF]`;
 const lineStart = new RegExp(String.raw`^(${blank}*)([-*+]|\d{1,9}[.)]|#{1,6})${blank}+(?=\S)`, 'gm');

@@ -116,9 +116,9 @@ const ovidTags = {
 export const ovid: TextFormat = {
   endings: ['ovd'],
   hasRecords: true,
-  detect: (head) => /^ ?<\d+\.? ?> *\n+ ?(?:[A-Z]{2} {1,2}- |[A-Z][A-Za-z ]+\n +\S)/m.test(head),
+  detect: (head) => /^ ?<\d+\.? ?> *\n+ ?(?:[A-Z]{2} {1,2}[-–—] |[A-Z][A-Za-z ]+\n +\S)/m.test(head),
   read: readerOf({
-    tagLine: /^([A-Z]{2}(?= {1,2}-)|<(?=\d+\.? ?>)|[A-Z][A-Za-z /]{2,40}$)(?: +-)?(.*)$/s,
+    tagLine: /^([A-Z]{2}(?= {1,2}[-–—])|<(?=\d+\.? ?>)|[A-Z][A-Za-z /]{2,40}$)(?: +[-–—])?(.*)$/s,
     firstTag: '<',
     // Some exports indent every line.
     withTags: (text) => (/^ <\d/m.test(text) ? text.replace(/^ /gm, '') : text),

@@ -28,6 +28,15 @@ it('reads tags that were copied from a web page, with no-break spaces', async ()
   expect((await readFileOf('a.nbib', sample('medline.nbib').replaceAll(' ', '\u00a0'))).entries).toMatchObject([paper]);
 });
 
+it.each(['cochrane.txt', 'medline.nbib', 'ovid.txt'])('reads %s with the colour codes of a terminal', async (name) => {
+  const colored = sample(name).replace(/^.*Tidal.*$/m, '\u001b[1;31m$&\u001b[0m');
+  expect((await readFileOf(name, colored)).entries).toMatchObject([paper]);
+});
+
+it('reads the tags of Ovid after a word processor made their hyphens dashes', async () => {
+  expect((await readFileOf('a.txt', sample('ovid.txt').replace('TI  - ', 'TI  – '))).entries).toMatchObject([paper]);
+});
+
 it("writes the capitals of Web of Science's surnames in the usual way", async () => {
   const { entries } = await readFileOf('a.bib', '@article{ WOS:1, Author = {GARCIA-MOLINA, H.}, Title = {Sagas}}');
   expect(entries[0].authors).toEqual(['H. Garcia-Molina']);
