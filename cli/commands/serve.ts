@@ -45,9 +45,11 @@ export async function serve(config: Config, opened: Opened): Promise<void> {
   });
   try {
     const server = await startServer({ app: createApp({ ...first, workspaces, log: await openLog() }), config });
+    // Before the address is out: whoever reads it may send a signal at once.
+    const stop = asked();
     process.stdout.write(`Stemma is at ${server.url} (Ctrl-C ends it)\n`);
     void warmUp(first.engine);
-    await asked();
+    await stop;
     await server.close();
   } finally {
     await Promise.all([first.close(), workspaces.close()]);

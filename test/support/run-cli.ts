@@ -61,5 +61,6 @@ export async function addDemo(home: string): Promise<void> {
   server.stderr!.resume();
   await servedAt(server);
   server.kill('SIGTERM');
-  await once(server, 'close');
+  const [code, signal] = await once(server, 'close');
+  if (code !== 0) throw new Error(`The first start ended with ${code ?? signal}.`);
 }
