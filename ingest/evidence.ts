@@ -23,6 +23,9 @@ export interface Evidence {
   readonly references: readonly SourceReference[];
 }
 
+/** By the key of the citing record, each in its order. */
+export type ReferenceLists = ReadonlyMap<string, Iterable<Omit<SourceReference, 'record' | 'order'>>>;
+
 /** The source of records read from PDFs. Their fields are inferred from a page's layout, so all other records go first. */
 export const pdfSource = 'pdf';
 

@@ -53,6 +53,11 @@ export function normalizeTitle(title: string): string {
   return undecorated(title).normalized;
 }
 
+/** The same for a text that nobody asks for twice, such as a whole reference. */
+export function normalizeOnce(text: string): string {
+  return normalizePlain(withoutMarks(plainText(text)).text);
+}
+
 /** What kind of thing a title says its work is, beyond a paper: "(panel)", "Book review:". */
 export function titleGenre(title: string): Genre {
   return undecorated(title).genre;

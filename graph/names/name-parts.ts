@@ -43,18 +43,20 @@ export function toAuthor({ given, family, suffix, literal, 'non-dropping-particl
 
 /** The parts of each name: as the source stated them, else guessed. Leaves out what is no name, such as "et al.". */
 export function toCslNames(authors: readonly Author[]): CslName[] {
-  return authors.flatMap(({ name, family, isOrganization }) => {
-    if (isOrganization === true) return { literal: name };
-    const at = family === undefined ? -1 : name.lastIndexOf(family);
-    if (family === undefined || at < 0) return guessName(name) ?? [];
-    const parts = splitParticle(family.split(' '));
-    return person(
-      parts.family,
-      name.slice(0, at).trim(),
-      parts.particle,
-      name.slice(at + family.length).trim() || undefined,
-    );
-  });
+  return authors.map(toCslName).filter((name) => name !== null);
+}
+
+function toCslName({ name, family, isOrganization }: Author): CslName | null {
+  if (isOrganization === true) return { literal: name };
+  const at = family === undefined ? -1 : name.lastIndexOf(family);
+  if (family === undefined || at < 0) return guessName(name);
+  const parts = splitParticle(family.split(' '));
+  return person(
+    parts.family,
+    name.slice(0, at).trim(),
+    parts.particle,
+    name.slice(at + family.length).trim() || undefined,
+  );
 }
 
 /** An editor as one text, given name first. Braces mark a family name or an organization that would be read otherwise. */
@@ -87,12 +89,17 @@ export function hasUnnamed(authors: readonly Author[]): boolean {
 
 /** Like `parseName`, and reads the forms of databases too: "Berg A.B.", "Okoro BA", "J. Gray et al.", "Wei Wang 0001". */
 export function guessName(printed: string): CslName | null {
+  const [, given, family] = initialsAndSurname.exec(printed) ?? [];
+  if (family !== undefined && !namesBody(family)) return { family, given: given! };
   const parts = guessed(printed);
   return parts && { ...parts };
 }
 
+/** Most names of a database: "A. B. Berg". */
+const initialsAndSurname = /^((?:[A-Z]\. ){0,3}[A-Z]\.) ((?!Collab)[A-Z][a-z]{3,})$/;
+
 /** An ingest asks for a name when it reads it, shows it and makes a key of it. */
-const guessed = memoize(guessAnew, 50_000);
+const guessed = memoize(guessAnew);
 
 function guessAnew(printed: string): CslName | null {
   const name = withoutOthers(printed.trim()).replace(/ 0\d{3}$/, '');
@@ -144,8 +151,13 @@ export function parseNames(authors: readonly { readonly name: string }[]): CslNa
   return authors.map(({ name }) => parseName(name)).filter((name) => name !== null);
 }
 
+/** Whether a word such as "Institute" or "Team" stands in it. */
+export function namesBody(name: string): boolean {
+  return bodyPattern.test(name);
+}
+
 function isBody(name: string): boolean {
-  return bodyPattern.test(name) || /^the\s/i.test(name) || /[\d&/@]/.test(name) || name.split(' ').length > 6;
+  return namesBody(name) || /^the\s/i.test(name) || /[\d&/@]/.test(name) || name.split(' ').length > 6;
 }
 
 /** "Family, Given", "Family, Jr., Given", "Family, Given, Jr.", "Given Family, Jr.". */

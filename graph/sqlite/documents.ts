@@ -6,12 +6,12 @@ export function canonicalJson(value: unknown): string {
   return JSON.stringify(withSortedKeys(value));
 }
 
-function withSortedKeys(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withSortedKeys);
+export function withSortedKeys<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withSortedKeys) as T;
   const sorted: Record<string, unknown> = {};
   for (const key of Object.keys(value).sort()) sorted[key] = withSortedKeys((value as Record<string, unknown>)[key]);
-  return sorted;
+  return sorted as T;
 }
 
 /** The object of a JSON text that was read; undefined when damage has broken it, which is told. */
@@ -31,7 +31,10 @@ export function parsedBodies<T>(connection: Connection, bodies: readonly string[
 
 /** Ids for `json_each`, without repeats. Those that no store can hold are left out: they are unknown anyway. */
 export function idList(ids: readonly string[]): string {
-  return JSON.stringify([...new Set(ids)].filter(isStorable));
+  const all = [...new Set(ids)];
+  const list = JSON.stringify(all);
+  // JSON escapes what cannot be stored.
+  return list.includes('\\u') ? JSON.stringify(all.filter(isStorable)) : list;
 }
 
 export function* chunks<T>(items: readonly T[], size: number): Generator<readonly T[]> {

@@ -4,7 +4,7 @@
  */
 import type { Identifiers } from '../model/identifiers.ts';
 import type { Author, PrintDetails, ReferenceString, StoredPaper } from '../model/paper.ts';
-import { canonicalJson } from './documents.ts';
+import { canonicalJson, withSortedKeys } from './documents.ts';
 
 /** SQL reads title and year from both forms: they stand at the same places in papers and references. */
 type Described = readonly [title: string | null, year: number | null, venue: string | null, authors: PackedAuthor[]];
@@ -37,13 +37,13 @@ export function packPaper(paper: StoredPaper): string {
   const fields =
     14 + Number(print !== undefined) + Number(titleStatus !== undefined) + Number(citationKey !== undefined);
   if (!isPlainStub(paper) || Object.keys(paper).length !== fields) return canonicalJson(paper);
-  return canonicalJson([
+  return JSON.stringify([
     paper.title,
     paper.year,
     paper.venue,
-    paper.authors.map(packAuthor),
-    isDoiAlone(identifiers) && id === `doi:${identifiers.doi}` ? 0 : identifiers,
-    packPrint(print),
+    paper.authors.map((author) => withSortedKeys(packAuthor(author))),
+    isDoiAlone(identifiers) && id === `doi:${identifiers.doi}` ? 0 : withSortedKeys(identifiers),
+    withSortedKeys(packPrint(print)),
     type === 'article-journal' ? 0 : type,
     titleStatus ?? 0,
     citationKey ?? 0,

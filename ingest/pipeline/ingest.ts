@@ -137,7 +137,7 @@ async function withCitedRecords(
   options: IngestOptions,
 ): Promise<IngestReport> {
   const online = sources.filter(({ capabilities }) => capabilities.needsNetwork);
-  const isExport = given.some(({ items }) => items.some(({ mentions }) => mentions[0]?.references?.length));
+  const isExport = given.some(({ items }) => items.some(({ mentions }) => mentions[0]?.references !== undefined));
   const isOffline = online.length === 0 || report.online.notAsked > 0 || report.online.noNetwork;
   if (!isExport || isOffline || depth === 0) return report;
   const asking = { found: new FoundWorks(), stages: new Stages(), signal: options.signal };

@@ -1,7 +1,13 @@
 /** What a list itself says of works: its entries print them as a bibliography does, and a person may have said what they mean. */
 import { identifierKeys, idSchemes, parseIdentifier, type Scheme } from '../../graph/model/identifiers.ts';
 import { scholarlyKinds } from '../../graph/model/reading-list.ts';
-import { type Evidence, listSource, type SourceRecord, type SourceReference } from '../evidence.ts';
+import {
+  type Evidence,
+  listSource,
+  type ReferenceLists,
+  type SourceRecord,
+  type SourceReference,
+} from '../evidence.ts';
 import type { EntryDecision } from '../library/decisions/decisions.ts';
 import { canonicalId } from '../library/decisions/decisions-check.ts';
 import type { CitedReference, PaperMention, ReadItem } from '../read/entry/read-item.ts';
@@ -28,18 +34,17 @@ export function entryKey(list: { readonly origin: string }, item: ReadItem, at: 
 export function evidenceOfList(
   { list, items, title }: ReadList,
   decisions: ReadonlyMap<string, EntryDecision>,
-): Evidence {
+): Evidence & { readonly cited: ReferenceLists } {
   const records: SourceRecord[] = [];
-  const cited: SourceReference[] = [];
+  const cited = new Map<string, Iterable<CitedReference>>();
   for (const item of items.filter(({ key }) => !decisions.has(key))) {
     for (const [at, mention] of recordMentions(item)) {
       const record = toRecord(entryKey(list, item, at), mention.record!, title);
       records.push({ ...record, ...referencesKnown(mention) });
-      for (const [index, reference] of (mention.references ?? []).entries())
-        cited.push({ record: record.key, order: index + 1, ...reference });
+      if (mention.references !== undefined) cited.set(record.key, mention.references);
     }
   }
-  return { records, references: printedByLines(list, items, decisions).concat(cited) };
+  return { records, references: printedByLines(list, items, decisions), cited };
 }
 
 /** Of the records that an item gives while nothing is decided on it. */

@@ -51,7 +51,7 @@ export function previewList(input: ListText): ListPreview {
 function toEntry({ line, kind, text }: ReadItem, mention?: PaperMention): PreviewEntry {
   const { title = text, authors = [], year = null, venue = null, identifiers, references, print } = mention ?? {};
   const { doi = null, arxiv = null, pmid = null } = identifiers ?? {};
-  const cited = references && { references: references.map(toReference) };
+  const cited = references && { references: Array.from(references, toReference) };
   return { line, kind, title: title || null, authors, year, venue, doi, arxiv, pmid, ...numbersOf(print), ...cited };
 }
 

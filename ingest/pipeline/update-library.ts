@@ -7,6 +7,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Evidence } from '../evidence.ts';
 import type { ListDecisions } from '../library/decisions/decisions.ts';
 import type { EvidenceWritten, MergeStep } from '../library/evidence/evidence-rows.ts';
+import type { OnMerged } from '../library/evidence/part-merger.ts';
 import type { ChangedKey } from '../library/identity/key-rows.ts';
 import type { Library } from '../library/library.ts';
 import type { ListHead } from '../library/lists/list-rows.ts';
@@ -64,8 +65,14 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
   const records = [...update.evidence.records, ...own.flatMap((one) => one.records)];
   const kept = new Set(records.map(({ key }) => key));
   const former = lists.flatMap(({ list }) => library.evidence.keysFrom(`${listKey(list)}#`));
+  const concerned = new Map<string, number[]>();
+  const onMerged: OnMerged = (keys, papers) => {
+    for (const [id, positions] of library.lists.concerned(keys, papers))
+      concerned.set(id, positions.concat(concerned.get(id) ?? []));
+  };
   const steps = library.evidence.writing({
     records,
+    cited: new Map(own.flatMap((one) => [...one.cited])),
     references: [...update.evidence.references, ...own.flatMap((one) => one.references), ...(lines?.references ?? [])],
     whole: [
       ...(lines ? [listKey(lines.list)] : []),
@@ -83,6 +90,7 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
     decided: now,
     decidedIds: [...idsOfChangedPairs(update.formerly, now), ...idsStillApart(library, now)],
     someStale: update.someStale === true,
+    onMerged: library.lists.ids().length > 0 ? onMerged : undefined,
   });
   const { written, isKept } = await mergeInSteps(steps, update);
   // A list of which nothing was merged stays as it was.
@@ -98,7 +106,7 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
     const entries = await resolveGiven(library, list, inForce.placed.get(list.list.id), update);
     library.lists.writeEntries(list.list.id, entries);
   }
-  const concerned = concernedLines(library, written, [...begun, ...again]);
+  for (const { id } of [...removed, ...[...begun, ...again].map(({ list }) => list)]) concerned.delete(id);
   if (lines) concerned.set(lines.list.id, [...lines.positions, ...(concerned.get(lines.list.id) ?? [])]);
   let entries = again[0] === undefined ? [] : await lookUpWhole(library, again[0], decisions.get(again[0].list.id));
   for (const [id, positions] of concerned) {
@@ -150,13 +158,6 @@ function pdfsGone(library: Library, { given = [], removed = [] }: LibraryUpdate,
   return [...given.map(({ list }) => list), ...removed]
     .flatMap((list) => library.evidence.keysFrom(pdfKeyPrefix(list)))
     .filter((key) => !read.has(key) && !listed.has(key));
-}
-
-/** By list, the lines that may mean something else now; without the lists that are looked up whole. */
-function concernedLines(library: Library, written: EvidenceWritten, whole: readonly ReadList[]): Map<string, number[]> {
-  const ids = new Set(whole.map(({ list }) => list.id));
-  if (library.lists.ids().every((id) => ids.has(id))) return new Map();
-  return new Map([...library.lists.concerned(written.touched, written.papers)].filter(([id]) => !ids.has(id)));
 }
 
 /** Version 0.2 kept "same work" decisions when it migrated a store, but did not apply them. */

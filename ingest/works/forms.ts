@@ -7,7 +7,7 @@
 import { type Identifiers, identifierKeys } from '../../graph/model/identifiers.ts';
 import type { Author } from '../../graph/model/paper.ts';
 import { authorNames, type Evidence, type SourceRecord, type SourceReference } from '../evidence.ts';
-import { normalizeTitle } from '../titles.ts';
+import { normalizeOnce } from '../titles.ts';
 import { type CitedPlace, toCitedPlace } from './cited-place.ts';
 import { type Comparable, type Description, toComparable } from './compare.ts';
 import { type Locator, toLocator } from './locator.ts';
@@ -56,7 +56,10 @@ type Mold = Omit<Form, 'prints' | 'strings'>;
 /** What was made ready once: titles are normalized many times otherwise. */
 export class FormReader {
   readonly #ready = new Map<string, Pick<Form, 'comparable' | 'wholeString' | 'wordsKey' | 'titleId'>>();
-  readonly #molds = new Map<SourceReference, Mold>();
+  /** By the text of a reference. */
+  readonly #molds = new Map<string, { readonly reference: SourceReference; readonly mold: Mold }>();
+  /** Further readings of such a text. */
+  readonly #others = new Map<SourceReference, Mold>();
   readonly #moldsByKey = new Map<string, Mold>();
 
   ofRecord(record: SourceRecord): Form {
@@ -68,9 +71,12 @@ export class FormReader {
   }
 
   ofReference(reference: SourceReference): Mold {
-    const known = this.#molds.get(reference) ?? this.#toMold(reference);
-    this.#molds.set(reference, known);
-    return known;
+    const known = this.#molds.get(reference.raw);
+    if (known !== undefined && isSameReading(known.reference, reference)) return known.mold;
+    const mold = this.#others.get(reference) ?? this.#toMold(reference);
+    if (known === undefined) this.#molds.set(reference.raw, { reference, mold });
+    else this.#others.set(reference, mold);
+    return mold;
   }
 
   #toMold(reference: SourceReference): Mold {
@@ -107,19 +113,28 @@ export class FormReader {
   }
 
   #describe(description: Description, raw: string | null) {
-    const { title, authors, year } = description;
-    const text = JSON.stringify([title, authors, year, raw]);
-    const known = this.#ready.get(text);
-    if (known !== undefined) return known;
-    const comparable = toComparable(description);
-    const wholeString = raw === null ? null : normalizeTitle(raw);
-    // Titles of signs alone are told apart by their signs.
-    const named = comparable.normalized || wholeString || (raw ?? title);
-    const wordsKey = wholeString === null ? null : `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`;
-    const ready = { comparable, wholeString, wordsKey, titleId: titleIdOf(named, authors[0], year) };
+    if (raw !== null) return toDescribed(description, raw);
+    const text = JSON.stringify([description.title, description.authors, description.year]);
+    const ready = this.#ready.get(text) ?? toDescribed(description, null);
     this.#ready.set(text, ready);
     return ready;
   }
+}
+
+function toDescribed(description: Description, raw: string | null) {
+  const { title, authors, year } = description;
+  const comparable = toComparable(description);
+  const wholeString = raw === null ? null : normalizeOnce(raw);
+  // Titles of signs alone are told apart by their signs.
+  const named = comparable.normalized || wholeString || (raw ?? title);
+  const wordsKey = wholeString === null ? null : `words:${sortWords(wholeString.replace(/\bhttps?\b/g, '').trim())}`;
+  return { comparable, wholeString, wordsKey, titleId: titleIdOf(named, authors[0], year) };
+}
+
+/** The references of an export share their parts wherever their text is the same. */
+function isSameReading(a: SourceReference, b: SourceReference): boolean {
+  const isSame = a.title === b.title && a.year === b.year && a.venue === b.venue;
+  return isSame && a.authors === b.authors && a.identifiers === b.identifiers && a.print === b.print;
 }
 
 /** Records first, then printed forms, each by key. */
@@ -131,7 +146,12 @@ export function toForms({ records, references }: Evidence, reader = new FormRead
     if (known === undefined) printed.set(mold.key, { mold, references: [reference] });
     else known.references.push(reference);
   }
-  const printedForms = [...printed.values()].map(({ mold, references: alike }) => withPrints(mold, alike.map(toPrint)));
+  const printedForms = [...printed.values()].map(({ mold, references: alike }) =>
+    withPrints(
+      mold,
+      alike.map((reference) => toPrint(reference)),
+    ),
+  );
   return [...records.map((record) => reader.ofRecord(record)), ...printedForms].sort(inFormOrder);
 }
 
@@ -160,21 +180,19 @@ export function withPrints(mold: Mold, prints: readonly Print[]): Form {
 }
 
 /** Field by field: in Node 20 a spread object that gets further fields is slow to make and to read. */
-function printedForm(
+export function printedForm<P extends readonly Print[]>(
   { key, comparable, wholeString, wordsKey, titleId, identifiers, idKeys, locator, place }: Mold,
-  prints: readonly Print[],
+  prints: P,
   strings: number,
-): Form {
+): Form & { readonly prints: P } {
   return { key, comparable, wholeString, wordsKey, titleId, identifiers, idKeys, locator, place, prints, strings };
 }
 
-export function toPrint({
-  title,
-  raw,
-  authors,
-  venue,
-}: Pick<SourceReference, 'title' | 'raw' | 'authors' | 'venue'>): Print {
-  return { title: title ?? raw, authors, venue, hasLink: /https?:\s*\/\//.test(raw), count: 1 };
+export function toPrint(
+  { title, raw, authors, venue }: Pick<SourceReference, 'title' | 'raw' | 'authors' | 'venue'>,
+  count = 1,
+): Print {
+  return { title: title ?? raw, authors, venue, hasLink: /https?:\s*\/\//.test(raw), count };
 }
 
 /** All of a printed form that a comparison looks at. */

@@ -6,9 +6,10 @@
  * are one work; a *component* is all that is connected, directly or through others. `merge-forms.ts` never lets one component
  * influence another, so a component can be merged again by itself.
  */
+import { groupBy } from '../../graph/model/group-by.ts';
 import type { Evidence } from '../evidence.ts';
 import type { Decided } from './clusters.ts';
-import { type Form, FormReader, inFormOrder, type Print, toPrint, withPrints } from './forms.ts';
+import { type Form, FormReader, inFormOrder, type Print, printedForm, toPrint, withPrints } from './forms.ts';
 import { type MergedForms, mergeForms } from './merge-forms.ts';
 import { findPairs, type Pair, toPair } from './pairs.ts';
 import { identityKeys, pairKeys } from './shared-keys.ts';
@@ -17,8 +18,6 @@ import { identityKeys, pairKeys } from './shared-keys.ts';
 export interface KnownForms {
   /** True spares the look-ups of a first merge. */
   readonly isEmpty?: boolean;
-  /** Those that have one of these as their `key`. */
-  named(keys: readonly string[]): readonly KnownForm[];
   /** Components of forms that have one of these identity keys. */
   withIdentity(keys: readonly string[]): Iterable<number>;
   /** For each of these lists of title keys the forms that have one of them. */
@@ -54,63 +53,78 @@ export function mergeChange(
   changedPairs: readonly string[] = [],
   reader = new FormReader(),
 ): MergedChange {
-  const { forms, gone, touched } = changeForms(change, known, reader);
-  const { again = [] } = change;
-  const replaced = new Set([
-    ...touched,
-    ...again.map(({ component }) => component),
-    ...known.withIdentity(changedPairs),
-  ]);
-  if (known.isEmpty !== true) addConnected(replaced, [...forms, ...again.map(({ form }) => form)], known, decided);
-  const changed = new Set([...gone, ...forms.map(({ key }) => key)]);
-  const others = known.ofComponents([...replaced]).filter(({ key }) => !changed.has(key));
-  const all = [...others, ...forms].sort(inFormOrder);
-  const pairs = findPairs(all);
-  return {
-    replaced: [...replaced],
-    components: toComponents(all, pairs, decided),
-    merged: mergeForms(all, decided, pairs),
+  const { added, removed, again = [] } = change;
+  const printed = printedForms(change, reader);
+  const records = added.records.map((record) => reader.ofRecord(record));
+  const stale = again.map(({ form }) => form);
+  const gone = new Set([...removed.records, ...records].map(({ key }) => key));
+  const replaced = new Set<number>();
+  const take = (components: Iterable<number>) => {
+    const further = [...new Set(components)].filter((component) => !replaced.has(component));
+    for (const component of further) replaced.add(component);
+    return known.ofComponents(further);
   };
+  const named = [...changedPairs, ...gone];
+  const isFirst = known.isEmpty === true;
+  if (!isFirst) for (const form of [...records, ...printed.values(), ...stale]) named.push(...keysMeant(form, decided));
+  const before = take([...again.map(({ component }) => component), ...known.withIdentity(named)]);
+  const { kept, fresh } = withChangedPrints(
+    before.filter(({ key }) => !gone.has(key)),
+    printed,
+  );
+  // A form that was known is connected with all that it pairs with already.
+  const paired = isFirst ? [] : take(pairedComponents([...records, ...fresh, ...stale], known, replaced));
+  const all = [...kept, ...paired, ...records, ...fresh].sort(inFormOrder);
+  const pairs = findPairs(all);
+  const components = toComponents(all, pairs, decided);
+  const alone = new Set(components.filter(({ length }) => length === 1).map(([form]) => form!));
+  return { replaced: [...replaced], components, merged: mergeForms(all, decided, pairs, alone) };
 }
 
-/** The forms as they are to stand, the keys of those that changed or went, and the components that these were in. */
-function changeForms({ added, removed }: EvidenceChange, known: KnownForms, reader: FormReader) {
-  const prints = new Map<string, { readonly mold: Omit<Form, 'prints' | 'strings'>; readonly prints: Print[] }>();
+/** By key, each with the prints that come, and those that go with a negative count. */
+function printedForms({ added, removed }: EvidenceChange, reader: FormReader): Map<string, Form> {
+  const forms = new Map<string, Form & { readonly prints: Print[] }>();
   const count = (references: Evidence['references'], sign: 1 | -1) => {
     for (const reference of references) {
       const mold = reader.ofReference(reference);
-      const entry = prints.get(mold.key) ?? { mold, prints: [] };
-      entry.prints.push({ ...toPrint(reference), count: sign });
-      prints.set(mold.key, entry);
+      const known = forms.get(mold.key);
+      if (known === undefined) forms.set(mold.key, printedForm(mold, [toPrint(reference, sign)], 0));
+      else known.prints.push(toPrint(reference, sign));
     }
   };
   count(added.references, 1);
   count(removed.references, -1);
-  const records = added.records.map((record) => reader.ofRecord(record));
-  const gone = new Set([...removed.records.map(({ key }) => key), ...records.map(({ key }) => key), ...prints.keys()]);
-  const before = known.isEmpty === true ? [] : known.named([...gone]);
-  const printsBefore = new Map(before.map(({ form }) => [form.key, form.prints]));
-  const printed = [...prints.values()]
-    .map((entry) => withPrints(entry.mold, [...(printsBefore.get(entry.mold.key) ?? []), ...entry.prints]))
-    .filter(({ strings }) => strings > 0);
-  return { forms: [...records, ...printed], gone, touched: before.map(({ component }) => component) };
+  return forms;
+}
+
+/** The known forms and the new ones as they are to stand. Those that no string prints any more are left out. */
+function withChangedPrints(known: readonly Form[], changes: ReadonlyMap<string, Form>) {
+  const isThere = ({ record, strings }: Form) => record !== undefined || strings > 0;
+  const kept = known.map((form) => {
+    const change = changes.get(form.key);
+    return change === undefined ? form : withPrints(change, [...form.prints, ...change.prints]);
+  });
+  const keys = new Set(known.map(({ key }) => key));
+  const fresh = [...changes.values()].filter(({ key }) => !keys.has(key)).map((form) => withPrints(form, form.prints));
+  return { kept: kept.filter(isThere), fresh: fresh.filter(isThere) };
 }
 
 /** Forms whose keys are looked up together. */
 const formsAtOnce = 500;
 
-/** Adds the components that these forms are connected with. */
-function addConnected(components: Set<number>, forms: readonly Form[], known: KnownForms, decided: Decided): void {
+/** The components, other than `but`, with a form that pairs with one of these. */
+function pairedComponents(forms: readonly Form[], known: KnownForms, but: ReadonlySet<number>): Set<number> {
+  const components = new Set<number>();
   for (let start = 0; start < forms.length; start += formsAtOnce) {
     const part = forms.slice(start, start + formsAtOnce);
-    for (const component of known.withIdentity(part.flatMap((form) => keysMeant(form, decided))))
-      components.add(component);
     const byTitle = known.withTitles(part.map((form) => pairKeys(form).asks));
     for (const [at, form] of part.entries()) {
       for (const { component, form: other } of byTitle[at]!)
-        if (!components.has(component) && toPair(form, other) !== null) components.add(component);
+        if (!but.has(component) && !components.has(component) && toPair(form, other) !== null)
+          components.add(component);
     }
   }
+  return components;
 }
 
 /** The identity keys of a form, and those that a person said are the same. */
@@ -122,32 +136,27 @@ function keysMeant(form: Form, { same }: Decided): string[] {
 
 /** Forms by component, each in form order. */
 function toComponents(forms: readonly Form[], pairs: readonly Pair[], { same }: Decided): Form[][] {
-  const parent = new Map(forms.map((form) => [form, form]));
-  const rootOf = (form: Form): Form => {
-    let root = form;
-    while (parent.get(root) !== root) root = parent.get(root)!;
-    parent.set(form, root);
+  const parent = Int32Array.from(forms.keys());
+  const rootOf = (at: number): number => {
+    let root = at;
+    while (parent[root] !== root) root = parent[root]!;
+    parent[at] = root;
     return root;
   };
-  const firstWith = new Map<string, Form>();
-  for (const form of forms) {
+  const join = (a: number | undefined, b: number | undefined) => {
+    if (a !== undefined && b !== undefined) parent[rootOf(a)] = rootOf(b);
+  };
+  const firstWith = new Map<string, number>();
+  forms.forEach((form, at) => {
     for (const key of identityKeys(form)) {
       const first = firstWith.get(key);
-      if (first === undefined) firstWith.set(key, form);
-      else parent.set(rootOf(form), rootOf(first));
+      if (first === undefined) firstWith.set(key, at);
+      else join(at, first);
     }
-  }
-  for (const { a, b } of pairs) parent.set(rootOf(a), rootOf(b));
-  for (const [one, other] of same) {
-    const [a, b] = [firstWith.get(one), firstWith.get(other)];
-    if (a !== undefined && b !== undefined) parent.set(rootOf(a), rootOf(b));
-  }
-  const components = new Map<Form, Form[]>();
-  for (const form of forms) {
-    const root = rootOf(form);
-    const known = components.get(root);
-    if (known === undefined) components.set(root, [form]);
-    else known.push(form);
-  }
-  return [...components.values()];
+  });
+  const placeOf = new Map(forms.map((form, at) => [form, at]));
+  for (const { a, b } of pairs) join(placeOf.get(a), placeOf.get(b));
+  for (const [one, other] of same) join(firstWith.get(one), firstWith.get(other));
+  let at = 0;
+  return [...groupBy(forms, () => rootOf(at++)).values()];
 }

@@ -32,14 +32,23 @@ export interface Meaning {
 
 const undecided: Decided = { same: [], different: [] };
 
-/** @param forms in form order, with all that they are connected with */
+/**
+ * @param forms in form order, with all that they are connected with
+ * @param alone those known to be connected with none: each is a work as it is
+ */
 export function mergeForms(
   forms: readonly Form[],
   decided: Decided = undecided,
   pairs: readonly Pair[] = findPairs(forms),
+  alone: ReadonlySet<Form> = new Set(),
 ): MergedForms {
-  const clusters = clusterForms(forms, pairs, decided);
-  const works = toWorks(clusters.works, decided);
+  const clusters = clusterForms(
+    forms.filter((form) => !alone.has(form)),
+    pairs,
+    decided,
+  );
+  const works = toWorks(clusters.works, decided).concat(Array.from(alone, (form) => toWork([form], () => true)));
+  works.sort((a, b) => (a.paper.id < b.paper.id ? -1 : 1));
   const meanings = new Map<Form, Meaning>();
   for (const work of works) {
     for (const form of work.forms) {
@@ -63,9 +72,7 @@ function toWorks(groups: readonly (readonly Form[])[], decided: Decided): Work[]
     }
   }
   const works = groups.map((group) => toWork(group, (key) => owners.get(key) === group));
-  return uniteEqualIds(works, (key, group) => owners.get(key) === group, decided).sort((a, b) =>
-    a.paper.id < b.paper.id ? -1 : 1,
-  );
+  return uniteEqualIds(works, (key, group) => owners.get(key) === group, decided);
 }
 
 /**

@@ -22,10 +22,8 @@ export function placeKeys(form: Form): { readonly has: string[]; readonly asks: 
   const [surname] = comparable.authors.surnames;
   const letter = place && wordsOf(place.name)[0]?.[0];
   if (!place || !letter || surname === undefined || comparable.year === null) return { has: [], asks: [] };
-  const [whole, part] = ['whole', 'part'].map((kind) => `@${kind} ${surname} ${comparable.year} ${letter}`) as [
-    string,
-    string,
-  ];
+  const at = ` ${surname} ${comparable.year} ${letter}`;
+  const [whole, part] = [`@whole${at}`, `@part${at}`];
   if (!isPartial(form)) return { has: [whole], asks: [part] };
   const book = place.kind === 'book' ? [`@book ${surname} ${letter}`] : [];
   return { has: [part, ...book], asks: [whole, part, ...book] };

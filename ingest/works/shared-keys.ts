@@ -39,7 +39,8 @@ export function ownKeys({ record, idKeys, titleId, wordsKey }: Form): string[] {
 /** Forms that share one of these are compared. */
 export function pairKeys(form: Form): SharedKeys {
   const [title, place] = [titleKeys(form), placeKeys(form)];
-  return { has: [...title.has, ...place.has], asks: [...title.asks, ...place.asks] };
+  if (title.asks.length === 0) return place;
+  return { has: title.has.concat(place.has), asks: title.asks.concat(place.asks) };
 }
 
 /**

@@ -67,11 +67,12 @@ function hasNoTitle({ wholeString }: Form, { title, identifiers, authors, year, 
 
 /** Earlier versions stored the page or volume of a reference without source as its venue. */
 function venuesOf(forms: readonly Form[]): (readonly [string, number])[] {
-  return forms.flatMap(({ prints }) =>
-    prints.flatMap(({ venue, count }) =>
-      venue === null || /^[PV]\d+$|^\[no title/i.test(venue) ? [] : [[venue, count] as const],
-    ),
-  );
+  const venues: [string, number][] = [];
+  for (const { prints } of forms) {
+    for (const { venue, count } of prints)
+      if (venue !== null && !/^[PV]\d+$|^\[no title/i.test(venue)) venues.push([venue, count]);
+  }
+  return venues;
 }
 
 /** Volume and pages of the preferred form, or of one that adds what it lacks. */
@@ -116,8 +117,10 @@ function usualYear(forms: readonly Form[]): number | null {
 }
 
 function longestList(preferred: Form, forms: readonly Form[]): readonly Author[] {
-  const lists = [preferred, ...forms].flatMap(({ prints }) => prints.map(({ authors }) => authors));
-  return lists.reduce((longest, list) => (list.length > longest.length ? list : longest));
+  let longest = preferred.prints[0]!.authors;
+  for (const { prints } of [preferred, ...forms])
+    for (const { authors } of prints) if (authors.length > longest.length) longest = authors;
+  return longest;
 }
 
 /** Of values with how often each is printed; ties to the smaller. */

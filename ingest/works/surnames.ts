@@ -46,7 +46,14 @@ export function toSurnames(names: readonly string[]): SurnameList {
  * The folded surname in "Leslie Lamport", "L. Lamport", "Lamport, L." or "Robbert van Renesse" (`renesse`: particles are
  * written too variously to compare). A trailing number of dblp's homonyms and Jr./III are dropped.
  */
-export const toSurname = memoize((name): string => {
+export function toSurname(name: string): string {
+  return initialsAndSurname.exec(name)?.[1]?.toLowerCase() ?? anySurname(name);
+}
+
+/** Most names of a database. */
+const initialsAndSurname = /^(?:[A-Z]\. )+([A-Z][a-z]{3,})$/;
+
+const anySurname = memoize((name): string => {
   const folded = foldLetters(withoutMarkup(name)).replace(/\s+\d{4}$/, '');
   // "Lamport, Leslie" and "Guy L. Steele, Jr.": in both the surname stands before the comma.
   const words = (folded.split(',', 1)[0] ?? '')

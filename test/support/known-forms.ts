@@ -26,10 +26,6 @@ export class FormsInMemory implements KnownForms {
     }
   }
 
-  named(keys: readonly string[]): KnownForm[] {
-    return this.#with('key', keys);
-  }
-
   withIdentity(keys: readonly string[]): number[] {
     return this.#with('identity', keys).map(({ component }) => component);
   }
@@ -52,9 +48,5 @@ export class FormsInMemory implements KnownForms {
 }
 
 function keysOf(form: Form): string[] {
-  return [
-    `key ${form.key}`,
-    ...identityKeys(form).map((key) => `identity ${key}`),
-    ...titleKeys(form).has.map((key) => `title ${key}`),
-  ];
+  return [...identityKeys(form).map((key) => `identity ${key}`), ...titleKeys(form).has.map((key) => `title ${key}`)];
 }

@@ -8,6 +8,8 @@ import type { GraphChanges } from '../graph-store.ts';
 /** A transaction about more papers says so little that reading everything is as fast. */
 const mostPapers = 20_000;
 const transactionsKept = 500;
+/** Of the ids of all transactions that are kept. */
+const mostBytes = 1_000_000;
 
 /** @param version that the transaction has led to */
 export function noteChange(connection: Connection, version: number, changes: GraphChanges): void {
@@ -19,7 +21,11 @@ export function noteChange(connection: Connection, version: number, changes: Gra
     return;
   }
   connection.run('INSERT INTO recent_changes VALUES (?, ?)', [version, idList([...papers])]);
-  connection.run('DELETE FROM recent_changes WHERE version <= ?', [version - transactionsKept]);
+  connection.run(
+    `DELETE FROM recent_changes WHERE version <= ? OR version IN (SELECT version FROM (
+       SELECT version, sum(octet_length(papers)) OVER (ORDER BY version DESC) AS bytes FROM recent_changes) WHERE bytes > ?)`,
+    [version - transactionsKept, mostBytes],
+  );
 }
 
 /** null: some of the transactions since then are not known any more. */

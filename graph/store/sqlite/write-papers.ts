@@ -72,9 +72,9 @@ function insertPapers(connection: Connection, papers: readonly BodiedPaper[]): v
     insertAll(
       connection,
       `INSERT INTO ${into}`,
-      papers.map((one, at) => storable([last + 1 + at, ...rowOf(one)])),
+      papers.map((one, at) => [last + 1 + at, ...rowOf(one)]),
     );
-  insert('papers (n, id, year, published_on, stub)', ({ paper }) => [paper.id, ...columns(paper)]);
+  insert('papers (n, id, year, published_on, stub)', ({ paper }) => storable([paper.id, ...columns(paper)]));
   insert('paper_bodies (n, body)', ({ body }) => [body]);
   insert('paper_words (rowid, words)', ({ paper }) => [searchText(paper)]);
   // A paper that takes the name of an alias displaces it.

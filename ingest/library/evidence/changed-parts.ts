@@ -2,67 +2,104 @@
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../../graph/model/group-by.ts';
 import { canonicalJson, chunks } from '../../../graph/sqlite/documents.ts';
-import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
+import {
+  type Evidence,
+  type ReferenceLists,
+  type SourceRecord,
+  type SourceReference,
+  withAliases,
+} from '../../evidence.ts';
 import type { EvidenceChanges, RecordRows } from './record-rows.ts';
 
 export interface EvidenceGiven extends Evidence {
+  /** More references, of `records`. */
+  readonly cited?: ReferenceLists;
   /** Records that print nothing but what is given. */
   readonly whole?: readonly string[];
   /** Keys of records and lists that go with their strings. */
   readonly removed?: readonly string[];
 }
 
+/** A record that comes, changes or goes, with those of its strings that do. */
+export interface RecordChange {
+  readonly key: string;
+  /** The strings of a new record are read only now, so that those of a large export are never all in memory. */
+  readonly read: () => EvidenceChanges;
+}
+
+/** What differs from what is stored. Strings of a list that only move need no merge: they get their new positions here. */
+export function changedRecords(
+  rows: RecordRows,
+  { records, references, cited, whole = [], removed = [] }: EvidenceGiven,
+): RecordChange[] {
+  const wanted = new Map(records.map((record) => [record.key, record]));
+  const strings = groupBy(references, ({ record }) => record);
+  const goes = new Set(removed);
+  const isWhole = new Set([...whole, ...removed]);
+  const compare = (key: string, before?: SourceRecord, printed?: Strings): EvidenceChanges => {
+    const [added, gone] = [empty(), empty()];
+    const fetched = wanted.get(key);
+    // A source shows some aliases only when it is asked for them, so they outlive a newer record.
+    const after = fetched && withAliases(fetched, before?.aliases);
+    if (before !== undefined && (goes.has(key) || (after !== undefined && !isSame(before, after))))
+      gone.records.push(before);
+    if (after !== undefined && !goes.has(key) && !isSame(before, after)) added.records.push(after);
+    const given = goes.has(key) ? new Map() : byPosition(key, strings.get(key), cited?.get(key));
+    const isList = before === undefined && after === undefined && isWhole.has(key);
+    const stored = printed && isList ? renumbered(rows, key, printed, given) : printed;
+    for (const [order, former] of stored ?? []) {
+      const now = given.get(order);
+      if (now === undefined ? isWhole.has(key) : !isSame(former, now)) gone.references.push(former);
+    }
+    for (const [order, now] of given) if (!isSame(stored?.get(order), now)) added.references.push(now);
+    return { added, removed: gone };
+  };
+  const whenRead = (key: string): RecordChange => ({ key, read: () => compare(key) });
+  const all = [...new Set([...wanted.keys(), ...strings.keys(), ...isWhole])].sort();
+  // Removals come last, so that a work which only moves to another record exists throughout.
+  all.sort((a, b) => Number(goes.has(a)) - Number(goes.has(b)));
+  return [...chunks(all, 500)].flatMap((keys) => {
+    const [stored, printed] = [rows.records(keys), rows.strings(keys)];
+    return keys.flatMap((key) => {
+      const isNew = wanted.has(key) && !goes.has(key) && !stored.has(key) && !printed.has(key);
+      return isNew ? whenRead(key) : unlessEmpty(key, compare(key, stored.get(key), printed.get(key)));
+    });
+  });
+}
+
 /** Strings merged at once: a bound on memory. */
 const batchSize = 30_000;
 
-/**
- * What differs from what is stored, in parts of bounded size; a record comes with its own strings. Strings of a list that
- * only move need no merge: they get their new positions here.
- */
-export function changedParts(
-  rows: RecordRows,
-  { records, references, whole = [], removed = [] }: EvidenceGiven,
-): EvidenceChanges[] {
-  const wanted = new Map(records.map((record) => [record.key, record]));
-  const strings = new Map<string, Map<number, SourceReference>>();
-  for (const reference of references) {
-    const own = strings.get(reference.record) ?? new Map<number, SourceReference>();
-    strings.set(reference.record, own.set(reference.order, reference));
-  }
-  const goes = new Set(removed);
-  const isWhole = new Set([...whole, ...removed]);
-  const parts: EvidenceChanges[] = [];
-  let part = { added: empty(), removed: empty() };
-  const all = [...new Set([...wanted.keys(), ...strings.keys(), ...isWhole])].sort();
-  // Removals come last, so that a work which only moves to another record exists throughout.
-  for (const keys of chunks(
-    all.sort((a, b) => Number(goes.has(a)) - Number(goes.has(b))),
-    500,
-  )) {
-    const stored = rows.records(keys);
-    const printed = rows.strings(keys);
-    for (const key of keys) {
-      const [before, fetched] = [stored.get(key), wanted.get(key)];
-      // A source shows some aliases only when it is asked for them, so they outlive a newer record.
-      const after = fetched && withAliases(fetched, before?.aliases);
-      if (before !== undefined && (goes.has(key) || (after !== undefined && !isSame(before, after))))
-        part.removed.records.push(before);
-      if (after !== undefined && !goes.has(key) && !isSame(before, after)) part.added.records.push(after);
-      const given = goes.has(key) ? new Map<number, SourceReference>() : (strings.get(key) ?? new Map());
-      if (before === undefined && after === undefined && isWhole.has(key) && printed.has(key))
-        printed.set(key, renumbered(rows, key, printed.get(key)!, given));
-      for (const [order, former] of printed.get(key) ?? []) {
-        const now = given.get(order);
-        if (now === undefined ? isWhole.has(key) : !isSame(former, now)) part.removed.references.push(former);
-      }
-      for (const [order, now] of given) if (!isSame(printed.get(key)?.get(order), now)) part.added.references.push(now);
-      if (part.added.references.length + part.removed.references.length < batchSize) continue;
-      parts.push(part);
-      part = { added: empty(), removed: empty() };
+/** Takes as many changes as are merged at once. */
+export function nextPart(changes: Iterator<RecordChange>): EvidenceChanges & { readonly size: number } {
+  const part = { added: empty(), removed: empty(), size: 0 };
+  while (part.added.references.length + part.removed.references.length < batchSize) {
+    const next = changes.next();
+    if (next.done) break;
+    const change = next.value.read();
+    for (const side of ['added', 'removed'] as const) {
+      part[side].records.push(...change[side].records);
+      for (const reference of change[side].references) part[side].references.push(reference);
     }
+    part.size++;
   }
-  const isEmpty = [part.added, part.removed].every((one) => one.records.length + one.references.length === 0);
-  return isEmpty ? parts : [...parts, part];
+  return part;
+}
+
+function unlessEmpty(key: string, change: EvidenceChanges): RecordChange[] {
+  const isEmpty = [change.added, change.removed].every((one) => one.records.length + one.references.length === 0);
+  return isEmpty ? [] : [{ key, read: () => change }];
+}
+
+function byPosition(
+  record: string,
+  placed: readonly SourceReference[] = [],
+  listed: Iterable<Omit<SourceReference, 'record' | 'order'>> = [],
+): Map<number, SourceReference> {
+  const strings = new Map(placed.map((reference) => [reference.order, reference]));
+  let order = 0;
+  for (const reference of listed) strings.set(++order, Object.assign({ record, order }, reference));
+  return strings;
 }
 
 type Strings = ReadonlyMap<number, SourceReference>;

@@ -11,8 +11,8 @@ import { type ChangedKey, KeyRows } from '../identity/key-rows.ts';
 import { NewReadings } from '../identity/new-readings.ts';
 import type { ImportRows } from '../imports/import-rows.ts';
 import type { PaperEvidence } from '../papers/paper-evidence.ts';
-import { changedParts, type EvidenceGiven } from './changed-parts.ts';
-import { PartMerger } from './part-merger.ts';
+import { changedRecords, type EvidenceGiven, nextPart } from './changed-parts.ts';
+import { type OnMerged, PartMerger } from './part-merger.ts';
 import { type EvidenceChanges, RecordRows } from './record-rows.ts';
 
 export interface EvidenceWrite extends EvidenceGiven {
@@ -21,13 +21,10 @@ export interface EvidenceWrite extends EvidenceGiven {
   readonly decidedIds?: readonly string[];
   /** Merges only one part of the stale forms, so that the caller can commit it. */
   readonly someStale?: boolean;
+  readonly onMerged?: OnMerged | undefined;
 }
 
 export interface EvidenceWritten {
-  /** Hashed keys of all forms that were merged again: lines of lists that have one may mean something else now. */
-  readonly touched: Iterable<number>;
-  /** Ids of papers that are gone, differ or have other records: lines that mean one may mean another now. */
-  readonly papers: readonly string[];
   readonly records: number;
   readonly references: number;
   readonly changedKeys: readonly ChangedKey[];
@@ -70,44 +67,43 @@ export class EvidenceRows {
     decided,
     decidedIds = [],
     someStale = false,
+    onMerged,
     ...given
   }: EvidenceWrite): Generator<MergeStep, EvidenceWritten, LeaveOut | undefined> {
-    const touched: (readonly number[])[] = [];
-    const papers = new Set<string>();
-    const plan = changedParts(this.#records, given);
+    const changes = changedRecords(this.#records, given);
     const changedKeys = this.#keys.watch();
     let readings: NewReadings | undefined;
     const newReading = (removed: readonly SourceReference[]) =>
-      (readings ??= new NewReadings(plan.flatMap(({ added }) => added.references))).of(removed);
-    const merge = (part: EvidenceChanges, pairs: Decided, ids: readonly string[]) => {
-      const written = this.#merger.merge(part, pairs, [...ids, ...this.#formerIds.present(ids).values()], newReading);
-      for (const keys of written.touched) touched.push(keys);
-      for (const id of written.papers) papers.add(id);
-    };
+      (readings ??= new NewReadings(changes.flatMap(({ read }) => read().added.references))).of(removed);
+    const merge = (part: EvidenceChanges, pairs: Decided, ids: readonly string[]) =>
+      this.#merger.merge(part, pairs, [...ids, ...this.#formerIds.present(ids).values()], { newReading, onMerged });
     const inForce = this.#formerIds.inDecisions(decided);
     if (someStale) merge(nothing, inForce, []);
     else while (this.staleCount() > 0) merge(nothing, inForce, []);
-    // Decisions may concern forms that did not change, so they are merged even when nothing else is.
-    const parts = plan.length === 0 && decidedIds.length > 0 ? [nothing] : plan;
-    const total = parts.reduce((sum, part) => sum + recordsIn(part).size, 0);
+    const total = changes.length;
     const counts = { records: 0, references: 0 };
     const waiting = new Set<string>();
     let done = 0;
     let leaveOut = yield { done, total };
-    for (const [at, whole] of parts.entries()) {
-      const part = leaveOut === undefined ? whole : without(whole, leaveOut);
-      const size = recordsIn(part).size;
-      if (leaveOut !== undefined) for (const key of recordsIn(whole)) if (leaveOut(key)) waiting.add(key);
-      if (at > 0 && size === 0) continue;
-      merge(part, inForce, at === 0 ? decidedIds : []);
+    const wanted = (function* () {
+      for (const change of changes) {
+        if (leaveOut?.(change.key)) waiting.add(change.key);
+        else yield change;
+      }
+    })();
+    // Decisions may concern forms that did not change, so they are merged even when nothing else is.
+    for (let ids = decidedIds; done + waiting.size < total || ids.length > 0; ids = []) {
+      const part = nextPart(wanted);
+      if (part.size === 0 && ids.length === 0) break;
+      merge(part, inForce, ids);
       for (const kind of ['records', 'references'] as const)
         counts[kind] += part.added[kind].length + part.removed[kind].length;
-      leaveOut = yield { done: (done += size), total };
+      leaveOut = yield { done: (done += part.size), total };
     }
     // A decision whose ids this change has replaced holds for their successors.
     const renamed = [...inForce.same, ...inForce.different].filter((pair) => this.#formerIds.present(pair).size > 0);
     if (renamed.length > 0) merge(nothing, this.#formerIds.inDecisions(decided), renamed.flat());
-    return { touched: eachOf(touched), papers: [...papers], ...counts, waiting, changedKeys: changedKeys() };
+    return { ...counts, waiting, changedKeys: changedKeys() };
   }
 
   /** How many forms an earlier release merged by other rules. The next `write` merges them again. */
@@ -123,26 +119,6 @@ export class EvidenceRows {
   keysFrom(beginning: string): string[] {
     return this.#records.keysFrom(beginning);
   }
-}
-
-/** Keys of the records that change, themselves or in their strings. */
-function recordsIn({ added, removed }: EvidenceChanges): Set<string> {
-  const keys = new Set([...added.records, ...removed.records].map(({ key }) => key));
-  for (const { references } of [added, removed]) for (const { record } of references) keys.add(record);
-  return keys;
-}
-
-function without({ added, removed }: EvidenceChanges, leaveOut: LeaveOut): EvidenceChanges {
-  const rest = ({ records, references }: Evidence) => ({
-    records: records.filter(({ key }) => !leaveOut(key)),
-    references: references.filter(({ record }) => !leaveOut(record)),
-  });
-  return { added: rest(added), removed: rest(removed) };
-}
-
-/** Lazy: there can be millions, and nobody reads them unless the library has other lists. */
-function eachOf(lists: readonly (readonly number[])[]): Iterable<number> {
-  return { [Symbol.iterator]: () => new Set(lists.flat()).values() };
 }
 
 const none: Evidence = { records: [], references: [] };

@@ -8,33 +8,26 @@ import { hashKey } from './key-hash.ts';
 /** Whoever cites a work without its title names the first authors. */
 const authorsIndexed = 3;
 
-const known = new WeakMap<Form, readonly number[]>();
-
-/** As numbers. They follow from a printed form's own key, so that they never change. */
-export function hashedKeysOf(form: Form): readonly number[] {
-  const hashed = known.get(form) ?? [...new Set(keysOf(form))].map(hashKey);
-  known.set(form, hashed);
-  return hashed;
-}
-
-function keysOf(form: Form): string[] {
+/** As numbers, perhaps with repeats. They follow from a printed form's own key, so that they never change. */
+export function hashedKeysOf(form: Form): number[] {
   const { year, authors } = form.comparable;
+  const keys: number[] = [];
+  for (const key of identityKeys(form)) keys.push(hashKey(key, 'id '));
+  for (const key of pairKeys(form).has) keys.push(hashKey(key, 'title '));
+  if (year !== null)
+    for (const surname of authors.surnames.slice(0, authorsIndexed)) keys.push(hashKey(authorKey(surname, year)));
   const { shortNames = [], url = null } = form.record ?? {};
-  return [
-    `key ${form.key}`,
-    ...identityKeys(form).map((key) => `id ${key}`),
-    ...pairKeys(form).has.map((key) => `title ${key}`),
-    ...(year === null ? [] : authors.surnames.slice(0, authorsIndexed).map((surname) => authorKey(surname, year))),
-    ...shortNames.map((name) => `name:${fold(name)}`),
-    ...(url === null ? [] : [`url:${linkIdentifiers(url).canonicalUrl}`]),
-  ];
+  for (const name of shortNames) keys.push(hashKey(`name:${fold(name)}`));
+  if (url !== null) keys.push(hashKey(`url:${linkIdentifiers(url).canonicalUrl}`));
+  return keys;
 }
 
 export function authorKey(surname: string, year: string | number): string {
   return `by ${surname} ${year}`;
 }
 
-/** Keys as a JSON list of numbers, for SQL. */
-export function hashes(keys: readonly string[]): string {
-  return JSON.stringify([...new Set(keys)].map(hashKey));
+/** Keys as a JSON list of numbers, for SQL: without repeats, and in the order of the table. */
+export function hashes(keys: readonly string[], prefix = ''): string {
+  const sorted = new Float64Array(keys.map((key) => hashKey(key, prefix))).sort();
+  return `[${sorted.filter((key, at) => key !== sorted[at - 1]).join()}]`;
 }

@@ -39,12 +39,14 @@ type Columns = readonly [
   record: string | null,
   string: string | null,
 ];
-/** Most forms are printed once. They have no body: it follows from that string. */
+/** Most forms are printed in one way. They follow from any of their strings, so the body is only how many there are: null for 1. */
 const columns = `f.n, f.component, f.work, f.rule, f.body, r.body,
-  iif(f.body IS NULL AND f.record IS NULL, (SELECT body FROM reference_strings WHERE form = f.n), NULL)`;
+  iif(f.record IS NULL AND coalesce(f.body, '') NOT GLOB '{*', (SELECT body FROM reference_strings WHERE form = f.n), NULL)`;
 
 /** Rows that were read are kept, so that a merge reads each once; for one transaction. */
 export class FormRows implements KnownForms {
+  /** All that `ofComponents` gave, by key: what a merge replaces. */
+  readonly taken = new Map<string, FormRow>();
   readonly #connection: Connection;
   readonly #reader: FormReader;
   readonly #rows = new Map<number, FormRow>();
@@ -58,22 +60,17 @@ export class FormRows implements KnownForms {
     return this.#connection.get('SELECT 1 FROM forms LIMIT 1') === undefined;
   }
 
-  named(keys: readonly string[]): FormRow[] {
-    const wanted = new Set(keys);
-    return this.#having(keys.map((key) => `key ${key}`)).filter(({ form }) => wanted.has(form.key));
-  }
-
   withIdentity(keys: readonly string[]): number[] {
     const rows = this.#connection.all<[number]>(
       `SELECT DISTINCT f.component FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value
          CROSS JOIN forms AS f ON f.n = k.form`,
-      [hashes(keys.map((key) => `id ${key}`))],
+      [hashes(keys, 'id ')],
     );
     return rows.map(([component]) => component);
   }
 
   withTitles(asked: readonly (readonly string[])[]): FormRow[][] {
-    const hashed = asked.map((keys) => keys.map((key) => hashKey(`title ${key}`)));
+    const hashed = asked.map((keys) => keys.map((key) => hashKey(key, 'title ')));
     const rows = this.#connection.all<[number, number]>(
       'SELECT k.key, k.form FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value',
       [JSON.stringify([...new Set(hashed.flat())])],
@@ -91,7 +88,9 @@ export class FormRows implements KnownForms {
   }
 
   ofComponents(components: readonly number[]): Form[] {
-    return this.rowsOfComponents(components).map(({ form }) => form);
+    const rows = this.rowsOfComponents(components);
+    for (const row of rows) this.taken.set(row.form.key, row);
+    return rows.map(({ form }) => form);
   }
 
   rowsOfComponents(components: readonly number[]): FormRow[] {
@@ -119,8 +118,8 @@ export class FormRows implements KnownForms {
       this.#connection,
       'INSERT OR REPLACE INTO forms (n, component, work, record, rule, body)',
       forms.map(({ n, component, work, record, rule, form }, at) => {
-        const hasBody = record === undefined && (n !== undefined || form.strings > 1);
-        return [numbers[at]!, component, work, record ?? null, rule, hasBody ? JSON.stringify(toBody(form)) : null];
+        const body = record === undefined ? toBody(form, n === undefined) : null;
+        return [numbers[at]!, component, work, record ?? null, rule, body];
       }),
     );
     const keyed = forms.flatMap(({ n, form }, at) => (n === undefined ? [[numbers[at], hashedKeysOf(form)]] : []));
@@ -144,16 +143,6 @@ export class FormRows implements KnownForms {
     ]);
   }
 
-  #having(keys: readonly string[]): FormRow[] {
-    const rows = this.#connection.all<[number]>(
-      'SELECT DISTINCT k.form FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value',
-      [hashes(keys)],
-    );
-    const numbers = rows.map(([n]) => n);
-    this.#read(numbers);
-    return numbers.map((n) => this.#rows.get(n)!);
-  }
-
   #read(numbers: readonly number[]): void {
     const unread = [...new Set(numbers)].filter((n) => !this.#rows.has(n));
     if (unread.length === 0) return;
@@ -171,10 +160,17 @@ export class FormRows implements KnownForms {
     const form =
       record !== null
         ? this.#reader.ofRecord(JSON.parse(record) as SourceRecord)
-        : this.#fromBody(body === null ? bodyOfString(string!) : (JSON.parse(body) as PrintedBody));
+        : string !== null
+          ? this.#fromString(string, Number(body ?? 1))
+          : this.#fromBody(JSON.parse(body!) as PrintedBody);
     const row = { n, component, work, rule, form };
     this.#rows.set(n, row);
     return row;
+  }
+
+  #fromString(text: string, count: number): Form {
+    const string = unpackReference(text);
+    return withPrints(this.#reader.ofReference({ record: '', order: 0, ...string }), [toPrint(string, count)]);
   }
 
   #fromBody({ prints, year, identifiers, isUntitled, print }: PrintedBody): Form {
@@ -194,24 +190,17 @@ export class FormRows implements KnownForms {
   }
 }
 
-function toBody({ comparable, identifiers, wholeString, prints, locator }: Form): PrintedBody {
-  return {
+function toBody(
+  { comparable, identifiers, wholeString, prints, locator, strings }: Form,
+  isNew: boolean,
+): string | null {
+  if (isNew && strings === 1) return null;
+  if (prints.length === 1 && wholeString !== null && locator !== undefined) return String(strings);
+  return JSON.stringify({
     year: comparable.year,
     identifiers,
     prints,
     ...(locator && { print: locator.print }),
     ...(wholeString === null ? {} : { isUntitled: true }),
-  };
-}
-
-function bodyOfString(text: string): PrintedBody {
-  const string = unpackReference(text);
-  const { year, identifiers, print, title } = string;
-  return {
-    year,
-    identifiers,
-    prints: [toPrint(string)],
-    ...(print && { print }),
-    ...(title === null && { isUntitled: true }),
-  };
+  } satisfies PrintedBody);
 }

@@ -1,13 +1,18 @@
 /** A number for a key, so that an index of millions of keys stays small. Two keys with one number are compared in vain. */
 
-/** 53 bits: as much as a number holds exactly. cyrb53 by bryc (public domain), without its seed. */
-export function hashKey(text: string): number {
-  let a = 0xdeadbeef;
+/**
+ * 53 bits: as much as a number holds exactly. cyrb53 by bryc (public domain), without its seed.
+ * @param prefix counts as the beginning of the text
+ */
+export function hashKey(text: string, prefix = ''): number {
+  let a = 0xdeadbeef | 0;
   let b = 0x41c6ce57;
-  for (let at = 0; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    a = Math.imul(a ^ code, 2654435761);
-    b = Math.imul(b ^ code, 1597334677);
+  for (let part = prefix, parts = 0; parts < 2; part = text, parts++) {
+    for (let at = 0; at < part.length; at++) {
+      const code = part.charCodeAt(at);
+      a = Math.imul(a ^ code, 2654435761);
+      b = Math.imul(b ^ code, 1597334677);
+    }
   }
   a = Math.imul(a ^ (a >>> 16), 2246822507) ^ Math.imul(b ^ (b >>> 13), 3266489909);
   b = Math.imul(b ^ (b >>> 16), 2246822507) ^ Math.imul(a ^ (a >>> 13), 3266489909);

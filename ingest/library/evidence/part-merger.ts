@@ -22,6 +22,18 @@ import { type EvidenceChanges, RecordRows } from './record-rows.ts';
 /** A bound on memory. */
 const staleAtOnce = 20_000;
 
+/**
+ * Tells which lines of lists may mean something else now: those with one of these keys, or one of these papers.
+ * @param keys hashed, of the forms that were merged again
+ * @param papers ids of those that are gone, differ or have other records
+ */
+export type OnMerged = (keys: Iterable<number>, papers: readonly string[]) => void;
+
+interface MergeHooks {
+  readonly newReading: NewReadings['of'];
+  readonly onMerged: OnMerged | undefined;
+}
+
 export class PartMerger {
   readonly #connection: Connection;
   readonly #notes: ChangeNotes;
@@ -41,7 +53,12 @@ export class PartMerger {
     this.#formerIds = new FormerIds(connection);
   }
 
-  merge(part: EvidenceChanges, decided: Decided, decidedIds: readonly string[], newReading: NewReadings['of']) {
+  merge(
+    part: EvidenceChanges,
+    decided: Decided,
+    decidedIds: readonly string[],
+    { newReading, onMerged }: MergeHooks,
+  ): void {
     const reader = new FormReader();
     const rows = new FormRows(this.#connection, reader);
     const naming = ({ records, references }: Evidence) => ({
@@ -55,7 +72,7 @@ export class PartMerger {
       decidedIds,
       reader,
     );
-    const former = new Map(rows.rowsOfComponents(change.replaced).map((row) => [row.form.key, row]));
+    const former = rows.taken;
     // The keys of a printed form never change; a record may say something else under its own key.
     const changed = new Set(part.added.records.map(({ key }) => key));
     rows.remove([...former.values()].filter(({ form }) => changed.has(form.key)));
@@ -81,15 +98,18 @@ export class PartMerger {
       citing: [...citing, ...robbed].filter((id) => replaced.rows.has(id)),
       references: [...part.added.references, ...part.removed.references],
     });
+    if (onMerged === undefined) return;
     const isTouched = (id: string) => replaced.changed.has(id) || replaced.gone.has(id);
     const touched = [
       ...[...former.values()].filter(({ work }) => isTouched(before.works.get(work)!)).map(({ form }) => form),
       ...placed.filter(({ isSame, id }) => !isSame || isTouched(id)).map(({ row }) => row.form),
     ];
-    return {
-      touched: touched.map(hashedKeysOf),
-      papers: [...replaced.gone.keys(), ...replaced.changed, ...citing, ...robbed],
-    };
+    onMerged(new Set(touched.flatMap(hashedKeysOf)), [
+      ...replaced.gone.keys(),
+      ...replaced.changed,
+      ...citing,
+      ...robbed,
+    ]);
   }
 
   /** Lets citation keys and ids follow their works. @returns the ids of papers whose key or aliases may have changed */

@@ -3,7 +3,7 @@ import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { isUsableKey } from '../../../graph/names/citation-keys.ts';
 import type { MergedForms } from '../../works/merge-forms.ts';
 import type { Work } from '../../works/work.ts';
-import type { KeyRows } from './key-rows.ts';
+import type { KeyedPaper, KeyRows } from './key-rows.ts';
 import { type FindPapers, weight } from './successors.ts';
 
 /**
@@ -24,10 +24,8 @@ export function carryKeys(
   for (const id of claimed) known.delete(id);
   for (const id of keys.of(claimed).keys()) known.set(id, true);
   const fresh = works.filter(({ paper }) => !known.has(paper.id)).sort((a, b) => weight(b.forms) - weight(a.forms));
-  const returned = keys.giveBack(
-    new Map(fresh.flatMap(({ paper: { id }, aliases: all }) => [id, ...all].map((name) => [name, id]))),
-  );
-  const merged = new Set(works.map(({ paper }) => paper.id));
+  const returned = keys.giveBack(fresh);
+  const merged = new Set(claimed.length === 0 ? [] : works.map(({ paper }) => paper.id));
   const displaced = [...find(claimed.filter((id) => !merged.has(id))).values()];
   const assigned = keys.assign(
     [...fresh.flatMap(described), ...displaced],
@@ -43,11 +41,11 @@ export function keyImported(keys: KeyRows, papers: Iterable<StoredPaper>): strin
 }
 
 function ownKeys({ forms }: Work): string[] {
-  return forms.flatMap(({ record }) => record?.citationKey ?? []).filter(isUsableKey);
+  return forms.map(({ record }) => record?.citationKey ?? '').filter((key) => key !== '' && isUsableKey(key));
 }
 
 /** A work without title and author, such as a bare DOI, gets no key yet: it would keep a meaningless one for good. */
-function described({ paper, preferred }: Work): StoredPaper[] {
+function described({ paper, preferred }: Work): KeyedPaper[] {
   if (preferred.wholeString === null) return [paper];
-  return paper.authors.length === 0 ? [] : [{ ...paper, title: '' }];
+  return paper.authors.length === 0 ? [] : [{ id: paper.id, authors: paper.authors, year: paper.year, title: '' }];
 }

@@ -14,6 +14,9 @@ const ranks = { made: 0, formerlyOwn: 1, own: 2 } as const;
 
 type KeyRow = readonly [paper: string, key: string, rank: number, n: number];
 
+/** What a key is made of. */
+export type KeyedPaper = Pick<StoredPaper, 'id' | 'authors' | 'year' | 'title'>;
+
 export interface ChangedKey {
   readonly paper: string;
   readonly from: string;
@@ -78,7 +81,7 @@ export class KeyRows {
    * Gives a key to each of these papers that has none. Of papers with one base key, the first gets it without a letter.
    * @param mayHaveOne ids of those that may have a key already
    */
-  assign(papers: readonly StoredPaper[], mayHaveOne = papers.map(({ id }) => id)): string[] {
+  assign(papers: readonly KeyedPaper[], mayHaveOne = papers.map(({ id }) => id)): string[] {
     const known = this.#rows(mayHaveOne);
     const bases = new Map(papers.filter(({ id }) => !known.has(id)).map((paper) => [paper.id, baseKey(paper)]));
     const before = this.#lastRow();
@@ -86,12 +89,17 @@ export class KeyRows {
     const added = new Set(
       this.#connection.all<[string]>('SELECT paper FROM citation_keys WHERE n > ?', [before]).map(([id]) => id),
     );
+    const left = [...bases].filter(([id]) => !added.has(id));
+    const taken = this.#beginningWith(left.map(([, base]) => base));
     const last = new Map<string, number>();
-    for (const id of [...bases.keys()].filter((one) => !added.has(one))) {
-      const base = bases.get(id)!;
-      last.set(base, this.#freeNumber(base, last.get(base) ?? 0));
-      this.add([[id, numberedKey(base, last.get(base)!)]]);
-    }
+    this.add(
+      left.map(([id, base]) => {
+        last.set(base, freeNumber(taken, base, last.get(base) ?? 0));
+        const key = numberedKey(base, last.get(base)!);
+        taken.add(key);
+        return [id, key];
+      }),
+    );
     return [...bases.keys()];
   }
 
@@ -105,16 +113,22 @@ export class KeyRows {
 
   /**
    * Returns keys to the papers that had them first, when a merge is undone or a removed paper comes back.
-   * @param owners the id of a paper without a key, by each of its ids and aliases
+   * @param papers those without a key, each with its aliases
    */
-  giveBack(owners: ReadonlyMap<string, string>): string[] {
+  giveBack(
+    papers: readonly { readonly paper: { readonly id: string }; readonly aliases: readonly string[] }[],
+  ): string[] {
+    const names: string[] = [];
+    for (const { paper, aliases } of papers) names.push(paper.id, ...aliases);
     const rows = this.#connection.all<[string, string, string, number]>(
       `SELECT k.key, k.first_paper, k.paper, EXISTS (SELECT 1 FROM works WHERE id = k.paper)
            OR EXISTS (SELECT 1 FROM imported_papers WHERE id = k.paper)
          FROM json_each(?) AS asked CROSS JOIN citation_keys AS k ON k.first_paper = asked.value
        WHERE k.rank = ${ranks.made} ORDER BY k.n`,
-      [idList([...owners.keys()])],
+      [idList(names)],
     );
+    if (rows.length === 0) return [];
+    const owners = new Map(papers.flatMap(({ paper: { id }, aliases }) => [id, ...aliases].map((name) => [name, id])));
     return rows.flatMap(([key, first, holder, exists]) => {
       if (exists === 1 && this.#rows([holder]).get(holder)!.length === 1) return [];
       this.#hand(key, owners.get(first)!);
@@ -200,11 +214,18 @@ export class KeyRows {
     this.#connection.run('UPDATE citation_keys SET rank = ? WHERE key = ?', [rank, key]);
   }
 
-  /** Exponential search from a number that is taken: thousands of papers may share a base key. */
-  #freeNumber(base: string, taken: number): number {
-    const sql = 'SELECT 1 FROM citation_keys WHERE key = ?';
-    let step = 1;
-    while (this.#connection.get(sql, [numberedKey(base, taken + step)]) !== undefined) step *= 2;
-    return step === 1 ? taken + 1 : this.#freeNumber(base, taken + step / 2);
+  /** In lower case, the keys that are one of these bases and more letters. */
+  #beginningWith(bases: readonly string[]): Set<string> {
+    if (bases.length === 0) return new Set();
+    const sql = `SELECT lower(k.key) FROM json_each(?) AS base
+      CROSS JOIN citation_keys AS k ON k.key > base.value AND k.key < base.value || '{'`;
+    return new Set(this.#connection.all<[string]>(sql, [idList(bases)]).flat());
   }
+}
+
+/** Exponential search from a number that is taken: thousands of papers may share a base key. */
+function freeNumber(keys: ReadonlySet<string>, base: string, taken: number): number {
+  let step = 1;
+  while (keys.has(numberedKey(base, taken + step))) step *= 2;
+  return step === 1 ? taken + 1 : freeNumber(keys, base, taken + step / 2);
 }

@@ -177,43 +177,49 @@ export class PaperEvidence {
   }
 
   #citationsOf(ids: readonly string[], ownerOf: ReadonlyMap<string, string>): Citation[] {
-    const pairs = new Map<string, { ends: [string, string]; sources: Set<string>; strings: ToldString[] }>();
-    const pairOf = (citing: string, cited: string) => {
-      const key = `${citing}\n${cited}`;
-      const known = pairs.get(key) ?? { ends: [citing, cited], sources: new Set(), strings: [] };
-      pairs.set(key, known);
+    const pairs = new Map<string, Map<string, { sources: string[]; strings: ToldString[] }>>();
+    const cite = (citing: string, cited: string, source: string) => {
+      const references = pairs.get(citing) ?? pairs.set(citing, new Map()).get(citing)!;
+      const known = references.get(cited) ?? references.set(cited, { sources: [], strings: [] }).get(cited)!;
+      if (!known.sources.includes(source)) known.sources.push(source);
       return known;
     };
-    for (const [citing, cited, record, source, influence] of this.#printed(ids)) {
-      const pair = pairOf(citing, cited);
-      pair.sources.add(source);
-      if (influence !== null) pair.strings.push({ record: record!, influence: JSON.parse(influence) as object });
+    for (const [citing, record, source, cited] of this.#printed(ids)) {
+      for (const [, id, influence] of cited.sort(([a], [b]) => a - b)) {
+        const { strings } = cite(citing, id, source);
+        if (influence !== null) strings.push({ record, influence });
+      }
     }
     const imported = this.#imports.referencesOf([...ownerOf.keys()]);
     const cited = this.#works.find([...new Set(imported.flatMap((one) => one.cited))]);
     for (const { id, source, cited: all } of imported) {
       for (const to of all) {
         const [citing, target] = [ownerOf.get(id)!, cited.get(to)?.paper.id ?? to];
-        if (citing !== target) pairOf(citing, target).sources.add(source);
+        if (citing !== target) cite(citing, target, source);
       }
     }
-    return [...pairs.values()].map(({ ends: [citing, to], sources, strings }) => ({
-      citing,
-      cited: to,
-      sources: [...sources].sort(),
-      ...(strings.length > 0 && combineInfluence(strings)),
-    }));
+    return [...pairs].flatMap(([citing, references]) =>
+      Array.from(references, ([to, { sources, strings }]) => {
+        const citation = { citing, cited: to, sources: sources.sort() };
+        return strings.length === 0 ? citation : { ...citation, ...combineInfluence(strings) };
+      }),
+    );
   }
 
+  /** For each record of these papers, the other works that its references mean. */
   #printed(ids: readonly string[]) {
-    return this.#connection.all<[string, string, string | null, string, string | null]>(
-      `SELECT own.id, w.id, iif(${mayTell}, r.key, NULL), r.source, iif(${mayTell}, json_extract(s.body, '$.influence'), NULL)
+    const rows = this.#connection.all<[string, string, string, string]>(
+      `SELECT own.id, r.key, r.source, '' || (
+           SELECT json_group_array(json_array(s.position, w.id, json(iif(${mayTell}, s.body -> 'influence', NULL))))
+             FROM reference_strings AS s CROSS JOIN forms AS f ON f.n = s.form CROSS JOIN works AS w ON w.n = f.work
+           WHERE s.record = r.n AND w.n <> own.n)
          FROM json_each(?) AS asked CROSS JOIN works AS own ON own.id = asked.value
-         CROSS JOIN forms AS of ON of.work = own.n CROSS JOIN source_records AS r ON r.n = of.record
-         CROSS JOIN reference_strings AS s ON s.record = r.n CROSS JOIN forms AS f ON f.n = s.form
-         CROSS JOIN works AS w ON w.n = f.work
-       WHERE w.n <> own.n ORDER BY 3, s.position`,
+         CROSS JOIN forms AS of ON of.work = own.n CROSS JOIN source_records AS r ON r.n = of.record WHERE NOT own.stub`,
       [idList(ids)],
+    );
+    type Cited = [position: number, id: string, influence: object | null];
+    return rows.map(
+      ([citing, record, source, cited]) => [citing, record, source, JSON.parse(cited) as Cited[]] as const,
     );
   }
 }

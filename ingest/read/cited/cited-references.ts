@@ -1,29 +1,50 @@
 /** The reference list of a record in a database export. Its layout is told from its text, whatever the file's format. */
+import { memoize } from '../../../graph/model/memoize.ts';
 import { toAuthor } from '../../../graph/names/name-parts.ts';
 import { readCitation } from '../citation/read-citation.ts';
 import { readPeople } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';
+import { withBareDoi } from './bare-doi.ts';
 import { joinScopusPieces, readScopusReference } from './scopus-reference.ts';
 import { identifierIn, isWosReference, readWosReference } from './wos-reference.ts';
 
-export type CitedReferenceReader = (field: string) => CitedReference[];
+export type CitedReferenceReader = (field: string) => Iterable<CitedReference>;
 
 /** Longer texts are no references, and would slow the patterns down. */
 const maxLength = 5000;
 /** Web of Science's entries for what it could not read. As works, "[Anonymous], THESIS" and the like would be much cited. */
 const namesNothing = /^\[?[Nn]o [Tt]itle [Cc]aptured|^\[Anonymous\](?:, [^,a-z]{1,20})?$/;
 
-/** A reader for one file. The papers of an export cite the same works over and over, so each text is read once. */
+/**
+ * A reader for one file. The papers of an export cite the same works over and over, so each text is read once. Web of Science's
+ * references are read whenever they are needed instead: that is quick, and those of 20,000 records would fill a gigabyte.
+ */
 export function citedReferenceReader(): CitedReferenceReader {
   const known = new Map<string, CitedReference>();
   return (field) => {
-    const { texts, read } = layoutOf(field);
+    const { texts, read } = layoutOf(inOneByte(field));
+    if (read === readWosReference) return whenNeeded(texts);
     return texts.map((text) => {
-      const reference = known.get(text) ?? read(text.slice(0, maxLength));
+      const reference = known.get(text) ?? withBareDoi(read(text.slice(0, maxLength)));
       known.set(text, reference);
       return reference;
     });
   };
+}
+
+const readRecent = memoize((text) => withBareDoi(readWosReference(text.slice(0, maxLength))), 30_000);
+
+function whenNeeded(texts: readonly string[]): Iterable<CitedReference> {
+  return {
+    *[Symbol.iterator]() {
+      for (const text of texts) yield readRecent(text);
+    },
+  };
+}
+
+/** One letter beyond Latin-1 in a file makes every part of it take two bytes a letter, which slows all that follows. */
+function inOneByte(text: string): string {
+  return /[^\0-\xff]/.test(text) ? text : Buffer.from(text, 'latin1').toString('latin1');
 }
 
 function layoutOf(field: string): { texts: string[]; read: (text: string) => CitedReference } {

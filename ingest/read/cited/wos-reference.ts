@@ -1,5 +1,7 @@
 /** Web of Science's cited references, which have no title: "Ahuja G, 2000, ADMIN SCI QUART, V45, P425, DOI 10.2307/2667105". */
 import { type Identifiers, parseIdentifier } from '../../../graph/model/identifiers.ts';
+import { memoize } from '../../../graph/model/memoize.ts';
+import type { Author } from '../../../graph/model/paper.ts';
 import { type CslName, toAuthor } from '../../../graph/names/name-parts.ts';
 import { readPerson, withoutCapitals } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';
@@ -10,6 +12,8 @@ const withComma = /^[^,]{1,60}, [^,]{1,30}, (?:Jr\.?, )?\d{4}, (?:[^a-z,]+(?:,|$
 const inBrackets = /\[([^[\]]*[^\P{L}\p{Script=Latin}][^[\]]*)\]/gu;
 const numberPart =
   /^(?:V[A-Z]{0,4}-?\d\S*|V[IVXLC]+|(?:[Pp]|ARTN |UNSP )[A-Za-z]{0,4}\d\S*|[Pp][IVXLivxl]+|Patent No.*)$/;
+/** A DOI with nothing to cut off or decode, and neither ACM's number nor arXiv's. */
+const plainDoi = /^10\.(?!5555\/|48550\/)\d{4,9}\/[\w.:;/-]*\w$/;
 const organization = / (?:bank|office|commission|fund|nations|union|service|survey|international|administration)\b/i;
 const initials = /^(?:\p{Lu}\.?[ -]?){1,3}$/u;
 
@@ -18,11 +22,13 @@ export function isWosReference(text: string): boolean {
 }
 
 export function readWosReference(raw: string): CitedReference {
-  const [described = '', ...dois] = raw.replace(inBrackets, inOneScript).split(/(?:^|, )DOI /);
+  const [described = '', ...dois] = (raw.includes('[') ? raw.replace(inBrackets, inOneScript) : raw).split(
+    /(?:^|, )DOI /,
+  );
   const parts = described.split(/, ?/);
   const yearAt = parts.slice(0, 4).findIndex((part) => /^\d{4}$/.test(part));
   const nameParts = yearAt >= 0 ? yearAt : parts.length > 2 && initials.test(parts[1]!) ? 2 : Number(parts.length > 1);
-  const author = readAuthor(parts.slice(0, nameParts).join(', '));
+  const authors = authorsOf(parts.slice(0, nameParts).join(', '));
   const rest = parts.slice(yearAt < 0 ? nameParts : yearAt + 1);
   const numbers = rest.filter((part) => numberPart.test(part));
   const source = rest.slice(0, numbers.length === 0 ? undefined : rest.indexOf(numbers[0]!)).join(', ');
@@ -32,13 +38,18 @@ export function readWosReference(raw: string): CitedReference {
   return {
     raw,
     title: null,
-    authors: author === null ? [] : [toAuthor(author)],
+    authors,
     year: yearAt < 0 ? null : Number(parts[yearAt]),
     venue: source || null,
     identifiers: identifierIn(dois.join(' ') || (/arxiv:\S+\d/i.exec(raw)?.[0] ?? '')),
-    print: { ...(volume && { volume }), ...(pages && { pages }) },
+    print: volume && pages ? { volume, pages } : { ...(volume && { volume }), ...(pages && { pages }) },
   };
 }
+
+const authorsOf = memoize((written): readonly Author[] => {
+  const author = readAuthor(written);
+  return author === null ? [] : [toAuthor(author)];
+});
 
 /** Of a name in two scripts, the Latin one, which other references and records have too. */
 function inOneScript(_: string, both: string): string {
@@ -48,6 +59,7 @@ function inOneScript(_: string, both: string): string {
 
 /** The first DOI or arXiv id of a text. */
 export function identifierIn(text: string): Identifiers {
+  if (plainDoi.test(text)) return { doi: text.toLowerCase() };
   const [, scheme, value] = /^(doi|arxiv):(.+)$/.exec(text && (parseIdentifier(text) ?? '')) ?? [];
   return scheme === undefined ? {} : { [scheme]: value };
 }

@@ -2,6 +2,7 @@
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord } from '../../../graph/model/paper.ts';
 import type { EntryKind, EntryLink } from '../../../graph/model/reading-list.ts';
+import { withBareDoi } from '../cited/bare-doi.ts';
 import { linkRole } from '../links/link-role.ts';
 import { itemKey, KeyRegister } from './item-key.ts';
 import { toMention } from './mention-links.ts';
@@ -37,7 +38,7 @@ export interface BibliographicEntry {
   /** What only a bibliography's own fields say; with it the entry is a record. */
   readonly details?: BibliographicDetails;
   /** What the paper cites, where the file says so. */
-  readonly references?: readonly CitedReference[];
+  readonly references?: Iterable<CitedReference>;
   /** What a line of text says beyond these fields. */
   readonly reading?: Omit<PaperMention, 'title' | 'authors' | 'year' | 'venue' | 'links' | 'identifiers' | 'record'>;
 }
@@ -57,7 +58,7 @@ const mostWarnings = 50;
  */
 export function bibliographicItems(entries: readonly BibliographicEntry[]): ReadItem[] {
   const keys = new KeyRegister();
-  const placed = entries.map(withBareDois).flatMap((entry) => {
+  const placed = entries.map(withBareDoi).flatMap((entry) => {
     const urls = entry.urls.length > 0 ? entry.urls : identifierUrls(entry.identifiers);
     const links = urls.map((url): EntryLink => ({ url, role: linkRole(url, ''), text: '' }));
     const mention = mentionOf(entry, links);
@@ -81,17 +82,6 @@ export function bibliographicItems(entries: readonly BibliographicEntry[]): Read
   });
 }
 
-/** What is left of a publisher's URL when a database copies the DOI from it. */
-const pageOfDoi = /(?<=\/.+)\/(?:full|abstract|meta|e?pdf|fulltext\.html)$/;
-
-function withBareDois(entry: BibliographicEntry): BibliographicEntry {
-  const bare = <T extends { readonly identifiers: Identifiers }>(work: T): T => {
-    const doi = work.identifiers.doi?.replace(pageOfDoi, '');
-    return doi === work.identifiers.doi ? work : { ...work, identifiers: { ...work.identifiers, doi } };
-  };
-  return { ...bare(entry), ...(entry.references && { references: entry.references.map(bare) }) };
-}
-
 function mentionOf(entry: BibliographicEntry, links: readonly EntryLink[]): PaperMention | null {
   const { title, authors, year, venue, hasMoreAuthors } = entry;
   const mention = toMention({ title, authors, year, venue, links, text: '' });
@@ -110,6 +100,7 @@ function recordOf(
   identifiers: Identifiers,
 ): Pick<PaperMention, 'certainty' | 'print' | 'record' | 'raw' | 'citationKey' | 'references'> {
   if (details === undefined || title === '') return {};
+  const [firstCited] = references;
   const names = authors.map((name, at) => ({
     name,
     ...(hasMoreAuthors === true && at === authors.length - 1 ? { andOthers: true as const } : {}),
@@ -119,7 +110,7 @@ function recordOf(
     raw,
     ...(citationKey === undefined ? {} : { citationKey }),
     ...(details.print === undefined ? {} : { print: details.print }),
-    ...(references.length === 0 ? {} : { references }),
+    ...(firstCited === undefined ? {} : { references }),
     record: { title, authors: names, year, venue, identifiers, url: urls[0] ?? null, ...details },
   };
 }

@@ -1,6 +1,13 @@
 /** Names as databases and spreadsheets write them: "Berg AB", "BERG, AB", "Berg, Anna (5652)", several in one cell. */
 
-import { type CslName, guessName, isUnnamed, others, withoutOthers } from '../../../graph/names/name-parts.ts';
+import {
+  type CslName,
+  guessName,
+  isUnnamed,
+  namesBody,
+  others,
+  withoutOthers,
+} from '../../../graph/names/name-parts.ts';
 import { isGiven } from '../citation/name-forms.ts';
 
 const initials = String.raw`(?:\p{Lu}\.?[ -]{0,2}){1,5}`;
@@ -95,10 +102,14 @@ export function readPerson(written: string): CslName | null {
   // EndNote marks an organization with a comma behind it, Web of Science with a star before it.
   if (/^\*|,$/.test(written) || written.length > maxNameLength) return { literal: written.replace(/^\*|,$/, '') };
   const [, family, comma, letters, junior] = initialsLast.exec(withoutOthers(written)) ?? [];
-  const guess = guessName(written);
-  if (family === undefined || (guess?.literal !== undefined && comma === ' ') || suffix.test(letters!)) return guess;
+  if (family === undefined || suffix.test(letters!) || (comma === ' ' && isLiteral(written))) return guessName(written);
   const given = letters!.replace(/(\p{Lu})\.? ?/gu, '$1. ').replaceAll(' -', '-');
   return { family: withoutCapitals(family), given: given.trim(), ...(junior && { suffix: junior }) };
+}
+
+function isLiteral(name: string): boolean {
+  const isPlain = /^(?!Collab)[A-Z][a-z]{3,} [A-Z]{1,3}$/.test(name) && !namesBody(name);
+  return !isPlain && guessName(name)?.literal !== undefined;
 }
 
 /** "GARCIA-MOLINA" as "Garcia-Molina": older records are all capitals. */

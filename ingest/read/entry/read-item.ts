@@ -60,7 +60,7 @@ export interface PaperMention extends CitationReading {
   /** Present for entries of bibliographies. */
   readonly record?: BibliographicRecord;
   /** What the paper cites, where the file says so. They become citations of `record`. */
-  readonly references?: readonly CitedReference[];
+  readonly references?: Iterable<CitedReference>;
   /** How many works it cites, where `references` has only some of them. */
   readonly referenceCount?: number;
 }

@@ -2,6 +2,7 @@
 
 import { parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
+import { withBareDoi } from '../cited/bare-doi.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import type { CitedReference, ReadListResult } from '../entry/read-item.ts';
@@ -63,7 +64,11 @@ function withReferences(records: readonly FieldRecord[], read: readonly Bibliogr
     const ids = cell.split(/(?:[|,\s]|;(?!2-))+/).filter(Boolean);
     const references = ids.flatMap((id) => {
       const cited = byId.get(id);
-      return cited !== undefined ? referenceTo(cited) : /\b10\.\d{4}|^PMID:/.test(id) ? readCited(id) : [];
+      return cited !== undefined
+        ? referenceTo(withBareDoi(cited))
+        : /\b10\.\d{4}|^PMID:/.test(id)
+          ? [...readCited(id)]
+          : [];
     });
     outside += ids.length - references.length;
     return { ...entry, references, ...(references.length < ids.length && { reading: { referenceCount: ids.length } }) };
