@@ -2,6 +2,7 @@
  * `npm run bench:ingest`: what `stemma ingest` costs offline in an empty home, beside citation-js merely parsing the same BibTeX.
  * The inputs are IEEE VIS's 2,867 papers from the corpus, and made-up papers with the words of their titles.
  * `--only=WORD` runs the inputs with this word in their name.
+ * `--scaling` ingests 2,000 and 20,000 made-up records instead, 85 % of whose cited works are cited once.
  * With files of a Web of Science export as arguments, it measures those instead; `--base=CHECKOUT` adds a built checkout.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -12,7 +13,11 @@ import { commandCost, nodeCost } from './command-cost.ts';
 import { requiredPart } from './data/corpus-path.ts';
 import { measureExport } from './real-export.ts';
 
-const options = { only: { type: 'string', default: '' }, base: { type: 'string' } } as const;
+const options = {
+  only: { type: 'string', default: '' },
+  base: { type: 'string' },
+  scaling: { type: 'boolean' },
+} as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const folder = join(import.meta.dirname, '../../../ingest');
 await mkdir(folder, { recursive: true });
@@ -36,12 +41,28 @@ const inputs = {
 const parseOnly = `require('@citation-js/plugin-bibtex');
   new (require('@citation-js/core').Cite)(fs.readFileSync(process.argv[1], 'utf8'), { forceType: '@biblatex/text', generateGraph: false })`;
 
-async function ingestCost(input: string) {
+async function ingestCost(...files: string[]) {
   const home = join(folder, 'home');
   await rm(home, { recursive: true, force: true });
-  return commandCost(['ingest', input], { STEMMA_HOME: home });
+  return commandCost(['ingest', ...files], { STEMMA_HOME: home });
 }
 
+/** In files of 1,000 records, as Web of Science gives them. */
+async function exportFiles(records: number): Promise<string[]> {
+  const [head, ...all] = wosExport(records, 40, [words], 6)
+    .replace(/EF\n$/, '')
+    .split(/^(?=PT J$)/m);
+  const files = Array.from({ length: records / 1000 }, (_, at) => join(folder, `made-${at + 1}.txt`));
+  for (const file of files) await writeFile(file, `${head}${all.splice(0, 1000).join('')}EF\n`);
+  return files;
+}
+
+if (values.scaling) {
+  console.log('| records of 40 references | stemma ingest |\n| --- | --- |');
+  for (const records of [2000, 20_000])
+    console.log(`| ${records} | ${(await ingestCost(...(await exportFiles(records)))).cost} |`);
+  process.exit();
+}
 console.log('| input | stemma ingest | citation-js, parsing | ratio of CPU time |\n| --- | --- | --- | --- |');
 for (const [name, make] of Object.entries(inputs).filter(([each]) => each.includes(values.only))) {
   const file = join(folder, name);

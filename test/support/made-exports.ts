@@ -33,14 +33,20 @@ export function bibtexOf(papers: readonly MadePaper[]): string {
  * Records take turns among the topics. A third of their references go to older records of their topic, the others to works
  * outside the export, of which a few are cited often. A third of the references have no DOI.
  * @param topics for each the words of its titles
+ * @param spread the higher, the more works are cited only once: 66 % at 1, 85 % at 6
  */
-export function wosExport(records: number, referencesEach: number, topics: readonly (readonly string[])[]): string {
+export function wosExport(
+  records: number,
+  referencesEach: number,
+  topics: readonly (readonly string[])[],
+  spread = 1,
+): string {
   const yearOf = (n: number) => (n < records ? 1995 + Math.floor((30 * n) / records) : 1960 + (n % 35));
   const placeOf = (n: number) => [1 + (n % 80), 1 + (numberOf('page', n) % 900)];
   const reference = (citing: number, at: number) => {
     const older = Math.floor(citing / topics.length);
     const [first, count] =
-      at % 3 === 0 && older > 0 ? [0, older] : [records, (records * referencesEach) / topics.length];
+      at % 3 === 0 && older > 0 ? [0, older] : [records, (spread * records * referencesEach) / topics.length];
     const n = (first + Math.floor(chanceOf(citing, at) ** 3 * count)) * topics.length + (citing % topics.length);
     const { authors, year, venue, doi } = madePaper(n, yearOf(n), ['']);
     const [volume, page] = placeOf(n);

@@ -1,4 +1,5 @@
 /** Proposes names for groups of papers: the phrases that their titles and keywords have more often than those of other groups. */
+import { memoize } from '../../model/memoize.ts';
 import { isVague, phrasesOf, stemsOf } from './text-phrases.ts';
 
 export interface PaperText {
@@ -51,7 +52,9 @@ export function candidatePhrases(groups: readonly (readonly PaperText[])[]): Can
   const all = sizes.reduce((sum, size) => sum + size, 0);
   const scored = groups.map((): { readonly phrase: CandidatePhrase; readonly score: number }[] => []);
   for (const term of countTerms(groups)) {
-    const phrase = { spelling: usualSpelling(term), stems: term.stems, shape: shapeOf(term), texts: term.texts };
+    if (isFragment(term)) continue;
+    const spelling = usualSpelling(term);
+    const phrase = { spelling, stems: term.stems, shape: shapeOf(term, spelling), texts: term.texts };
     const total = weightOf([...term.texts.values()].flat());
     for (const [group, texts] of phrase.shape === 0 ? [] : term.texts) {
       const here = weightOf(texts) / sizes[group]!;
@@ -65,15 +68,14 @@ export function candidatePhrases(groups: readonly (readonly PaperText[])[]): Can
   return [...new Set(best.map(({ phrase }) => phrase))];
 }
 
-/**
- * How well a term serves as a name. Returns 0 for fragments: terms that mostly follow one word, and terms that seldom end a noun
- * phrase ("mental", "regularly interspaced").
- */
-function shapeOf(term: Term): number {
-  const { stems, last, total, keyword, before } = term;
+/** Fragments mostly follow one word, or seldom end a noun phrase ("mental", "regularly interspaced"). */
+function isFragment({ last, total, before }: Term): boolean {
+  return last < minLast * total || Math.max(0, ...before.values()) >= mostlyWithin * total;
+}
+
+/** How well a term serves as a name; 0 if not at all. */
+function shapeOf({ stems, total, keyword }: Term, spelling: string): number {
   if (stems.every(isVague) || emptyNouns.has(stems.at(-1)!)) return 0;
-  if (last < minLast * total || Math.max(0, ...before.values()) >= mostlyWithin * total) return 0;
-  const spelling = usualSpelling(term);
   if (
     /(?:[^e]ed|sawn|grown|drawn|driven|borne|ly|ous|less|\p{L}{3}[^i][ai]ble)$/u.test(spelling) &&
     !/(?:family|assembly|anomaly|supply|poly)$/.test(spelling)
@@ -92,7 +94,7 @@ function countTerms(groups: readonly (readonly PaperText[])[]): Term[] {
     if (own === undefined) texts.set(group, [text]);
     else if (own.at(-1) !== text) own.push(text);
   };
-  const termOf = (spelling: string): Term => {
+  const termOf = memoize((spelling): Term => {
     const stems = stemsOf(spelling);
     const key = stems.join(' ');
     if (!terms.has(key)) {
@@ -107,7 +109,7 @@ function countTerms(groups: readonly (readonly PaperText[])[]): Term[] {
       });
     }
     return terms.get(key)!;
-  };
+  }, Number.POSITIVE_INFINITY);
   groups.forEach((texts, group) => {
     for (const text of texts) {
       [text.title, ...(text.keywords ?? [])].forEach((piece, place) => {
@@ -134,6 +136,7 @@ function weightOf(texts: readonly PaperText[]): number {
 }
 
 function usualSpelling({ spellings }: Term): string {
+  if (spellings.size === 1) return spellings.keys().next().value!;
   const votes = [...spellings].map(([spelling, count]) => ({
     spelling,
     count: /^\S+s$/.test(spelling) ? pluralVote * count : count,

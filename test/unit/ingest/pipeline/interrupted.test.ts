@@ -1,8 +1,12 @@
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ingest } from '../../../../ingest/pipeline/ingest.ts';
 import type { IngestEvent } from '../../../../ingest/progress.ts';
 import { contentsOf } from '../../../support/library-contents.ts';
-import { temporaryStores } from '../../../support/temporary-store.ts';
+import { runCli, startCli } from '../../../support/run-cli.ts';
+import { temporaryFolder, temporaryStores } from '../../../support/temporary-store.ts';
 
 /** Each record cites the same 1,000 works, so that few papers fill more than one part of a merge. */
 function exportOf(name: string, records: number) {
@@ -38,4 +42,19 @@ it('an interrupted merge keeps the records that it finished, and the same ingest
   const whole = await temporaryStores();
   await ingest(whole, request);
   expect(await contentsOf(stores)).toEqual(await contentsOf(whole));
+});
+
+it('Ctrl-C ends the command between two parts, and says how many records are kept', async () => {
+  const home = await temporaryFolder();
+  await writeFile(join(home, 'a.txt'), exportOf('a', 150).text);
+  const child = startCli(['ingest', 'a.txt', '--json', '--no-bundled-lookup'], { home });
+  let said = '';
+  child.stderr.on('data', (text) => {
+    if (!child.killed && String(text).includes('"merge"')) child.kill('SIGINT');
+    said += text;
+  });
+  const [code] = await once(child, 'close');
+  const kept = Number(/Interrupted\. (\d+) of 150 records are stored/.exec(said)?.[1]);
+  expect([code, kept % 30]).toEqual([1, 0]);
+  expect(JSON.parse((await runCli(['stats', '--json'], { home })).stdout)).toMatchObject({ full: kept });
 });
