@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../../graph/model/group-by.ts';
 import { canonicalJson, chunks } from '../../../graph/sqlite/documents.ts';
+import { packReference, unpackReference } from '../../../graph/sqlite/packed.ts';
 import {
   type Evidence,
   type ReferenceLists,
@@ -36,7 +37,7 @@ export function changedRecords(
   const strings = groupBy(references, ({ record }) => record);
   const goes = new Set(removed);
   const isWhole = new Set([...whole, ...removed]);
-  const compare = (key: string, before?: SourceRecord, printed?: Strings): EvidenceChanges => {
+  const compare = (key: string, before?: SourceRecord, printed?: ReadonlyMap<number, string>): EvidenceChanges => {
     const [added, gone] = [empty(), empty()];
     const fetched = wanted.get(key);
     // A source shows some aliases only when it is asked for them, so they outlive a newer record.
@@ -44,14 +45,22 @@ export function changedRecords(
     if (before !== undefined && (goes.has(key) || (after !== undefined && !isSame(before, after))))
       gone.records.push(before);
     if (after !== undefined && !goes.has(key) && !isSame(before, after)) added.records.push(after);
-    const given = goes.has(key) ? new Map() : byPosition(key, strings.get(key), cited?.get(key));
+    const given = goes.has(key)
+      ? new Map<number, SourceReference>()
+      : byPosition(key, strings.get(key), cited?.get(key));
     const isList = before === undefined && after === undefined && isWhole.has(key);
-    const stored = printed && isList ? renumbered(rows, key, printed, given) : printed;
-    for (const [order, former] of stored ?? []) {
+    let stored = new Map<number, SourceReference>();
+    for (const [order, body] of printed ?? []) {
+      // Most are as they were, which their text tells sooner than their fields.
+      if (!isList && given.has(order) && packReference(given.get(order)!) === body) given.delete(order);
+      else stored.set(order, { record: key, order, ...unpackReference(body) });
+    }
+    if (isList && stored.size > 0) stored = renumbered(rows, key, stored, given);
+    for (const [order, former] of stored) {
       const now = given.get(order);
       if (now === undefined ? isWhole.has(key) : !isSame(former, now)) gone.references.push(former);
     }
-    for (const [order, now] of given) if (!isSame(stored?.get(order), now)) added.references.push(now);
+    for (const [order, now] of given) if (!isSame(stored.get(order), now)) added.references.push(now);
     return { added, removed: gone };
   };
   const whenRead = (key: string): RecordChange => ({ key, read: () => compare(key) });

@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList, insertAll, runForAll } from '../../../graph/sqlite/documents.ts';
-import { packReference, unpackReference } from '../../../graph/sqlite/packed.ts';
+import { packReference } from '../../../graph/sqlite/packed.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 
 /** What comes and what goes. A record that changes does both. */
@@ -33,18 +33,17 @@ export class RecordRows {
     return this.#connection.all<[string]>(sql, [beginning, `${beginning}\uffff`]).map(([key]) => key);
   }
 
-  /** The strings of these records, by record and place. */
-  strings(keys: readonly string[]): Map<string, Map<number, SourceReference>> {
+  /** The packed strings of these records, by record and place. */
+  strings(keys: readonly string[]): Map<string, Map<number, string>> {
     const keyOf = new Map([...this.rowsOf(keys)].map(([key, n]) => [n, key]));
     const rows = this.#connection.all<[number, number, string]>(
       'SELECT s.record, s.position, s.body FROM json_each(?) AS asked CROSS JOIN reference_strings AS s ON s.record = asked.value',
       [JSON.stringify([...keyOf.keys()])],
     );
-    const strings = new Map<string, Map<number, SourceReference>>();
+    const strings = new Map<string, Map<number, string>>();
     for (const [n, order, body] of rows) {
       const record = keyOf.get(n)!;
-      const own = strings.get(record) ?? new Map<number, SourceReference>();
-      strings.set(record, own.set(order, { record, order, ...unpackReference(body) }));
+      strings.set(record, (strings.get(record) ?? new Map<number, string>()).set(order, body));
     }
     return strings;
   }
