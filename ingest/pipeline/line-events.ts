@@ -32,7 +32,10 @@ export async function tellLines(
     const lines = (await resolveItems(items.slice(at, at + step), stored)).flatMap(({ item, matches }) => {
       const ids = matches.flatMap(({ id }) => id ?? []);
       const paper = library.papers.find(ids).get(ids[0] ?? '');
-      return paper === undefined ? [] : [told(item, { ...namesOf(paper), id: paper.id })];
+      if (paper === undefined) return [];
+      // A work that is known only from references has no title yet, and the line brings one.
+      const title = (paper.titleStatus === 'missing' && item.mentions[0]?.title) || paper.title;
+      return [told(item, { title, year: paper.year, id: paper.id })];
     });
     for (const { key } of lines) open.delete(key);
     if (lines.length > 0) onEvent({ type: 'lines', lines });

@@ -30,7 +30,7 @@ export interface AddingApi {
   start(path: string, body: object): Promise<RunningJob>;
   /** Null when the server cannot tell. */
   hasDemo(signal: AbortSignal): Promise<boolean | null>;
-  /** Calls back with the whole job at each change until it is over; rejects when the server is gone. */
+  /** Calls back with the whole job as it changes, until it is over; rejects when the server is gone. */
   watch(job: RunningJob, onChange: (job: RunningJob) => void): Promise<RunningJob>;
   /** Waits for its end; rejects unless it is done. */
   finish(job: RunningJob): Promise<void>;
@@ -70,15 +70,25 @@ export function createAddingApi(ask: typeof fetch = (...request) => fetch(...req
   };
 }
 
+/** A large list sends thousands of events, and drawing its lines for each would freeze the page. */
+const pauseMs = 100;
+
 function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: string): Promise<RunningJob> {
   return new Promise((resolve, reject) => {
     let current = job;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const tell = () => {
+      clearTimeout(timer);
+      timer = undefined;
+      onChange(current);
+    };
     const events = new EventSource(besidePage(`/api/jobs/${encodeURIComponent(job.id)}/events`, page));
     const on = <T>(name: string, change: (told: T) => RunningJob) =>
       events.addEventListener(name, ({ data }: MessageEvent<string>) => {
         current = change(JSON.parse(data) as T);
-        onChange(current);
+        timer ??= setTimeout(tell, pauseMs);
         if (!isOver(current)) return;
+        tell();
         // The browser would ask again for a stream that ends.
         events.close();
         resolve(current);

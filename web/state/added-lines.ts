@@ -108,24 +108,34 @@ const shares = {
   'fetch-pdfs': 2,
 } as const;
 
-/** How much of the job is done, in [0, 1]. */
+/** How much of the job is done, in [0, 1]. Merging and storing a large list take most of the time, and count anew. */
 export function doneShare({ status, progress }: Pick<RunningJob, 'status' | 'progress'>): number {
   if (status === 'done') return 1;
+  const storing = storingOf(progress);
+  if (storing !== null) return 0.75 * shareOf(storing.merge) + 0.25 * shareOf(storing.store);
   const stages = Object.keys(shares) as (keyof typeof shares)[];
   const last = Math.max(-1, ...progress.map(({ stage }) => stages.indexOf(stage)));
   const through = stages.slice(0, Math.max(0, last)).reduce((sum, stage) => sum + shares[stage], 0);
   const current = progress.find(({ stage }) => stage === stages[last]);
-  const part = current === undefined || current.total === 0 ? 0 : current.done / current.total;
-  return (through + part * (current === undefined ? 0 : shares[current.stage])) / 100;
+  return (through + shareOf(current) * (current === undefined ? 0 : shares[current.stage])) / 100;
+}
+
+function shareOf(stage: RunningJob['progress'][number] | undefined): number {
+  return stage === undefined || stage.total === 0 ? 0 : stage.done / stage.total;
 }
 
 /** From this many records on, merging and storing take long enough to be told. */
 const manyRecords = 200;
 
+function storingOf(progress: RunningJob['progress']) {
+  const [merge, store] = ['merge', 'store'].map((name) => progress.find(({ stage }) => stage === name));
+  return merge === undefined || merge.total < manyRecords ? null : { merge, store };
+}
+
 /** How far a large list is merged or stored, with the time left; null before that, and for a small list. */
 export function storingWords({ progress }: Pick<RunningJob, 'progress'>): string | null {
-  const [merge, store] = ['merge', 'store'].map((name) => progress.find(({ stage }) => stage === name));
-  if (merge === undefined || merge.total < manyRecords) return null;
+  const { merge, store } = storingOf(progress) ?? {};
+  if (merge === undefined) return null;
   const [done, total] = [merge.done, merge.total].map((count) => count.toLocaleString('en'));
   const seconds = Math.ceil((store ?? merge).secondsLeft ?? 0);
   const left = seconds === 0 ? '' : `, ${seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`} left`;

@@ -61,7 +61,7 @@ function Running({ list: { given, job }, adding }: Props) {
   const found = lines.filter(({ paper }) => paper !== null).length;
   const share = job === null ? 0 : doneShare(job);
   const said =
-    job?.status === 'running'
+    job?.status === 'running' || job?.status === 'done'
       ? (storingWords(job) ?? (lines.length === 0 ? 'Reading …' : `${found} of ${lines.length} found`))
       : 'Waiting …';
   return (

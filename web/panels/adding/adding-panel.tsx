@@ -64,10 +64,11 @@ export function AddingPanel() {
   useEffect(() => {
     if (explorer.settling.value !== null) void adding.settle(explorer.settling.value);
   }, [explorer.settling.value]);
+  const known = knownPapers(lists);
   useEffect(() => {
-    actions.ring(knownPapers(lists));
+    actions.ring(known);
     return () => actions.ring([]);
-  }, [lists]);
+  }, [known.join()]);
   return (
     <section class="adding" aria-labelledby="adding-title">
       <button type="button" class="link-button" dir="auto" onClick={() => actions.closeAdding()}>

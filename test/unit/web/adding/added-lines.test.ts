@@ -114,5 +114,6 @@ it('tells the records and the time left of a large merge only', () => {
   expect(storingWords({ progress: [merge] })).toBe('1,000 of 2,500 records merged, 2 min left');
   const store = { stage: 'store', done: 1, total: 9, secondsLeft: 7.2 } as const;
   expect(storingWords({ progress: [merge, store] })).toBe('Storing the graph, 8 s left');
+  expect(doneShare({ status: 'running', progress: [merge] })).toBeCloseTo(0.3);
   expect(storingWords({ progress: [{ ...merge, done: 0, total: 12 }] })).toBeNull();
 });
