@@ -22,8 +22,8 @@ const namesNothing = /^\[?[Nn]o [Tt]itle [Cc]aptured|^\[Anonymous\](?:, [^,a-z]{
 export function citedReferenceReader(): CitedReferenceReader {
   const known = new Map<string, CitedReference>();
   return (field) => {
-    const { texts, read } = layoutOf(inOneByte(field));
-    if (read === readWosReference) return whenNeeded(texts);
+    const { texts, read } = layoutOf(field);
+    if (read === readWosReference && texts.length > 0) return whenNeeded(inOneByte(texts.join('\n')));
     return texts.map((text) => {
       const reference = known.get(text) ?? withBareDoi(read(text.slice(0, maxLength)));
       known.set(text, reference);
@@ -34,10 +34,10 @@ export function citedReferenceReader(): CitedReferenceReader {
 
 const readRecent = memoize((text) => withBareDoi(readWosReference(text.slice(0, maxLength))), 30_000);
 
-function whenNeeded(texts: readonly string[]): Iterable<CitedReference> {
+function whenNeeded(lines: string): Iterable<CitedReference> {
   return {
     *[Symbol.iterator]() {
-      for (const text of texts) yield readRecent(text);
+      for (const text of lines.split('\n')) yield readRecent(text);
     },
   };
 }
