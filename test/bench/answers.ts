@@ -50,7 +50,9 @@ async function main(): Promise<number> {
   if (options === null) return 2;
   const folder = options.data ?? join(corpusFolder, 'benchmarks');
   const missing = Object.keys(files).filter((name) => !hasFile(folder, name));
-  for (const name of missing) {
+  const hasNone = missing.length === Object.keys(files).length;
+  if (hasNone) console.error(`Only the demo is measured: the other figures need labels in ${folder}.`);
+  for (const name of hasNone ? [] : missing) {
     console.error(`${join(folder, name)}[.gz] is missing: ${files[name]}.`);
   }
   const rows = [...(await onGraph(folder)), ...(await onField(folder))];
@@ -130,8 +132,8 @@ async function onField(folder: string): Promise<Row[]> {
   try {
     return [
       ...(syllabi === null ? [] : syllabusRows(await planTopics(field, syllabi))),
-      ...descentRows('Descent, labels and mentions withheld', await findDescent(field.engine.store, 'metadata')),
-      ...descentRows('Descent, labels withheld', await findDescent(field.engine.store, 'mentions')),
+      ...descentRows('Descent, metadata only', await findDescent(field.engine.store, 'metadata')),
+      ...descentRows('Descent, with mentions in the text', await findDescent(field.engine.store, 'mentions')),
       ...pdfRows(await measurePdfs(field, join(folder, '../pdfs'))),
     ];
   } finally {
@@ -194,7 +196,8 @@ function toText(rows: readonly Row[]): string {
     ].join(' ');
   });
   const head = ['question'.padEnd(42), 'measure'.padEnd(32), 'measured', ' goal'].join(' ');
-  return [head, ...lines, '', loadSentence([load()])].join('\n');
+  const hasTimes = rows.some(({ measure }) => measure.startsWith('CPU'));
+  return [head, ...lines, ...(hasTimes ? ['', loadSentence([load()])] : [])].join('\n');
 }
 
 process.exitCode = await main();

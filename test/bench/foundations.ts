@@ -52,7 +52,7 @@ async function main(): Promise<number> {
     columns.map((_, at) => mean([...rows.values()].map((row) => row[at]!))),
   );
   console.log(
-    `Per cent of the canon among the first ${answerLength} papers; of 40 foreign topics, how many got an answer or an offer.`,
+    `Per cent of the founding works among the first ${answerLength} papers; of 40 foreign topics, how many got an answer or an offer.`,
   );
   console.table(
     Object.fromEntries(
@@ -86,7 +86,7 @@ async function measure(engine: Engine, topics: readonly CanonTopic[], showMisses
       const names =
         papers instanceof StemmaError ? 'refused' : missed.map(({ surname, years }) => `${surname} ${years[0]}`);
       if (showMisses && missed.length > 0 && answer.name !== '')
-        console.log(`${answer.name}: ${topic[name]}: ${names}`);
+        console.log(`${topic.field}, ${answer.name} of the ${name} "${topic[name]}": ${names}`);
       shares.push(100 * (1 - missed.length / topic.works.length));
     }
     return mean(shares);
@@ -128,7 +128,7 @@ async function measureFetched(engine: Engine, corpus: Corpus, topics: readonly C
     mean(Object.values(rows).map((row) => row[plan])),
   );
   console.log(
-    `${topics[0]!.field}: the plans have ${fetched!.toFixed(0)} % of the canon when fetched, ${whole!.toFixed(0)} % on the whole field.`,
+    `${topics[0]!.field}: the plans have ${fetched!.toFixed(0)} % of the founding works when fetched, ${whole!.toFixed(0)} % on the whole field.`,
   );
 }
 

@@ -12,9 +12,10 @@ if (process.argv[2] === 'pdfs') {
   const isWhole = corpusWith('pdfs/gold.jsonl') !== undefined;
   const gold = isWhole ? undefined : 'test/bench/references/pdf-titles.jsonl';
   const { files, titles, citedTitles, references, mentions } = scorePdfs(requiredPart('pdfs'), 1, gold);
-  console.log('| | files | titles | titles of references | references, F1 | mentions, F1 |');
+  console.log('| | files | their own titles | titles of references | references, F1 | mentions, F1 |');
   console.log('| --- | --- | --- | --- | --- | --- |');
   console.log(row('all', files, titles, citedTitles, isWhole ? references : Number.NaN, mentions));
+  if (!isWhole) console.log('F1 needs labels that `npm run corpus` does not fetch.');
 } else {
   const gold = 'references/dev.jsonl';
   if (corpusWith(gold) === undefined) {

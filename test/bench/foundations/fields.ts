@@ -12,6 +12,7 @@ type CalcvarPapers = Record<
 /** Does nothing if the home has the field already. */
 export function ingestField(folder: string, home: string): void {
   if (existsSync(join(home, 'ingested'))) return;
+  console.error(`Ingesting ${folder} …`);
   mkdirSync(home, { recursive: true });
   const files = readdirSync(folder).map((name) => join(folder, name));
   const own = files.find((file) => file.endsWith('papers.json'));
