@@ -3,7 +3,7 @@
  * `STEMMA_WRITE_DOCS=1 npx vitest run test/docs` writes the new ones into the pages: read them.
  */
 import { execFile } from 'node:child_process';
-import { chmod, copyFile, cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { chmod, cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,22 +17,31 @@ import { consoleBlocks, firstLines, shown, toolCalls } from './console-blocks.ts
 const docs = fileURLToPath(new URL('../../docs', import.meta.url));
 const main = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 const pages = (await readdir(docs)).filter((file) => file.endsWith('.md'));
-let bundled: string;
+const scratch = await mkdtemp(join(tmpdir(), 'stemma-docs-'));
+const [home, demo] = [join(scratch, 'home'), join(scratch, 'demo')];
 
 beforeAll(async () => {
-  bundled = await mkdtemp(join(tmpdir(), 'stemma-docs-'));
-  await addDemo(bundled);
+  await mkdir(home);
+  await addDemo(home);
+  await cp(home, demo, { recursive: true });
 }, 300_000);
 
-afterAll(() => rm(bundled, { recursive: true }));
+afterAll(() => rm(scratch, { recursive: true }));
+
+/** Always in the same folder: a snapshot is valid for one path only, and making another takes seconds. */
+async function resetHome(): Promise<void> {
+  await rm(home, { recursive: true });
+  await cp(demo, home, { recursive: true });
+}
 
 for (const page of pages) {
   it(`${page} shows what its commands print`, { timeout: 300_000 }, async () => {
     const written = await readFile(join(docs, page), 'utf8');
-    const run = await terminal();
+    let run: Awaited<ReturnType<typeof terminal>> | undefined;
     let text = written;
     let moved = 0;
     for (const { start, end, commands, lines } of consoleBlocks(written)) {
+      run ??= await terminal();
       let block = '';
       for (const command of commands) block += shown(command, await run(command), lines);
       text = text.slice(0, start + moved) + block + text.slice(end + moved);
@@ -46,8 +55,9 @@ for (const page of pages) {
 it('assistant.md shows what the tools answer to the official client', { timeout: 300_000 }, async () => {
   const page = join(docs, 'assistant.md');
   const written = await readFile(page, 'utf8');
+  await resetHome();
   const client = new Client({ name: 'test', version: '1' });
-  const env = { PATH: process.env.PATH ?? '', NODE_OPTIONS, STEMMA_HOME: bundled };
+  const env = { PATH: process.env.PATH ?? '', NODE_OPTIONS, STEMMA_HOME: home };
   await client.connect(new StdioClientTransport({ command: process.execPath, args: [main, 'mcp'], env }));
   let text = written;
   const calls = toolCalls(written);
@@ -65,8 +75,7 @@ it('assistant.md shows what the tools answer to the official client', { timeout:
 /** A folder as a reader has it after the first steps; @returns what a command prints there, both streams together. */
 async function terminal(): Promise<(command: string) => Promise<string>> {
   const folder = await temporaryFolder();
-  const home = await temporaryFolder();
-  await copyFile(join(bundled, 'stemma.db'), join(home, 'stemma.db'));
+  await resetHome();
   await cp(join(docs, 'examples'), join(folder, 'docs', 'examples'), { recursive: true });
   await mkdir(join(folder, 'bin'));
   const program = join(folder, 'bin', 'stemma');
