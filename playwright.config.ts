@@ -2,9 +2,12 @@
  * The page in a real browser: Debian's Chromium, never one that Playwright downloads. `global-setup.ts` builds, ingests the
  * bundled list once and serves it; a run against a server that is there already sets STEMMA_BROWSER_URL.
  */
+import { existsSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
 
 const asRoot = process.getuid?.() === 0;
+/** The same engine without the browser's own interface, which is built again for every test. */
+const headlessShell = '/usr/bin/chromium-headless-shell';
 
 export default defineConfig({
   testDir: 'test/browser',
@@ -26,7 +29,7 @@ export default defineConfig({
     permissions: ['clipboard-read', 'clipboard-write'],
     screenshot: 'only-on-failure',
     launchOptions: {
-      executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+      executablePath: process.env.CHROMIUM ?? (existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium'),
       args: [
         ...(asRoot ? ['--no-sandbox'] : []),
         '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',

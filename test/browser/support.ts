@@ -3,6 +3,8 @@
  * here looks into the page's own modules.
  */
 /// <reference lib="dom" />
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect, type Page } from '@playwright/test';
 
@@ -69,9 +71,13 @@ export async function placeOf(page: Page, id: string): Promise<{ x: number; y: n
   return place;
 }
 
+const axeScript = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
 /** Violations of WCAG 2.2 AA, as lines that say where. */
 export async function violations(page: Page): Promise<string[]> {
-  const { violations: found } = await new AxeBuilder({ page })
+  // Load axe here, once and minified: the builder would load its full source twice for each check.
+  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(axeScript);
+  const { violations: found } = await new AxeBuilder({ page, axeSource: ';' })
     // The page has no frames, so axe needs no second page; and describing all that passed takes longer than the checks.
     .setLegacyMode()
     .options({ resultTypes: ['violations'] })
@@ -82,9 +88,9 @@ export async function violations(page: Page): Promise<string[]> {
   );
 }
 
-/** Kept in `test-results/pictures`, for people. */
+/** With `STEMMA_PICTURES=1`, saves a screenshot in `test-results/pictures`. No test reads it. */
 export async function picture(page: Page, name: string): Promise<void> {
-  await page.screenshot({ path: `test-results/pictures/${name}.png` });
+  if (process.env.STEMMA_PICTURES === '1') await page.screenshot({ path: `test-results/pictures/${name}.png` });
 }
 
 /** Saves what is shown in one of the ways that Share offers, and returns the file's path. */

@@ -31,15 +31,23 @@ function mouse(page: Page): Hand {
   };
 }
 
+/** Looks the element up again only if the page has replaced it: a search by role takes longer than a key press. */
+async function pressUntilFocused(page: Page, key: string, what: Locator): Promise<boolean> {
+  let element = (await what.elementHandle())!;
+  for (let presses = 0; presses < mostTabs; ) {
+    const hasFocus = await element.evaluate((node) => (node.isConnected ? node === document.activeElement : null));
+    if (hasFocus) return true;
+    if (hasFocus === null) element = (await what.elementHandle())!;
+    else await page.keyboard.press(key).then(() => presses++);
+  }
+  return false;
+}
+
 function keyboard(page: Page): Hand {
   /** Tab from where the focus is, as a person would. */
   const reach = async (what: Locator) => {
     await expect(what).toBeVisible();
-    for (let tabs = 0; tabs < mostTabs; tabs++) {
-      if (await what.evaluate((element) => element === document.activeElement)) return;
-      await page.keyboard.press('Tab');
-    }
-    throw new Error(`Tab does not lead to ${what}.`);
+    if (!(await pressUntilFocused(page, 'Tab', what))) throw new Error(`Tab does not lead to ${what}.`);
   };
   return {
     async choose(what) {
@@ -57,10 +65,7 @@ function keyboard(page: Page): Hand {
       const button = row(page, paper).getByRole('button');
       const isInList = await page.evaluate(() => document.activeElement?.closest('.paper-list') !== null);
       if (!isInList) await reach(rows(page).first().getByRole('button'));
-      for (let at = 0; at < mostTabs; at++) {
-        if (await button.evaluate((element) => element === document.activeElement)) break;
-        await page.keyboard.press('ArrowDown');
-      }
+      await pressUntilFocused(page, 'ArrowDown', button);
       await page.keyboard.press('Space');
     },
     async give(lines) {
