@@ -25,7 +25,8 @@ async function timed<T>(what: string, rows: number, work: () => Promise<T>): Pro
 describeCorpus('hep-th in Neo4j', (path) => {
   const admin = connect(inject('neo4j'));
   afterAll(async () => {
-    await clearDatabase(admin);
+    // This file runs last, and a server that the tests started is thrown away.
+    if (process.env.STEMMA_TEST_NEO4J_URL !== undefined) await clearDatabase(admin);
     await admin.close();
   });
 

@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, inject, it } from 'vitest';
 import { chanceOf } from '../standin/seeded.ts';
-import { type Neo4jServer, startNeo4j } from '../support/neo4j-server.ts';
+import { clearDatabase, connect, type Neo4jAddress, type Neo4jServer, startNeo4j } from '../support/neo4j-server.ts';
 import { runCli, servedAt, startCli } from '../support/run-cli.ts';
 import { seed } from '../support/seed.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
@@ -27,14 +27,15 @@ const titles = [
   'ZooKeeper',
 ];
 const victims = ['both', 'ingest', 'connection'] as const;
-/** Starting it again takes longer than ten other rounds. */
+/** Starting it again takes longer than ten other rounds. Only a run that kills the server needs one of its own. */
 const roundsToServerKill = 10;
 
 it.skipIf(elsewhere)(
   `the graph is the library's after ${rounds} faults, on a second machine too (seed ${seed})`,
   { timeout: 600_000 + rounds * 300_000 },
   async () => {
-    const server = await startNeo4j();
+    const own = rounds >= roundsToServerKill ? await startNeo4j() : undefined;
+    const server = own ?? (await emptySharedServer());
     const wire = new Wire(new URL(server.url));
     const env = {
       STEMMA_STORE: await wire.listen(),
@@ -45,7 +46,7 @@ it.skipIf(elsewhere)(
     const ingest = (list: string) => runCli(['ingest', list], { home, env });
     const confirmed = ['first.md', 'second.md'];
     let duration = 0;
-    // The first one takes longer: the server makes its indexes.
+    // The first one takes longer: the server plans its statements.
     for (const list of confirmed) {
       await writeFile(join(home, list), listOf('Paxos'));
       const started = Date.now();
@@ -64,7 +65,7 @@ it.skipIf(elsewhere)(
         const victim = victims[round % victims.length]!;
         if (victim !== 'connection') child.kill('SIGKILL');
         if (victim !== 'ingest') await wire.refuse();
-        if (round % roundsToServerKill === roundsToServerKill - 1) await restart(server);
+        if (round % roundsToServerKill === roundsToServerKill - 1) await restart(own!);
         if (victim !== 'ingest') await wire.listen();
         const [code] = await closed;
         if (code === 0) confirmed.push(list);
@@ -87,10 +88,17 @@ it.skipIf(elsewhere)(
     } finally {
       other.kill('SIGKILL');
       await wire.refuse();
-      await server.stop();
+      await own?.stop();
     }
   },
 );
+
+async function emptySharedServer(): Promise<Neo4jAddress> {
+  const driver = connect(inject('neo4j'));
+  await clearDatabase(driver);
+  await driver.close();
+  return inject('neo4j');
+}
 
 async function restart(server: Neo4jServer): Promise<void> {
   await server.kill();

@@ -1,11 +1,12 @@
 /** The whole pipeline on Neo4j: the bundled list and collection, and the same bytes as from the embedded store. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { readmeQueries } from '../support/neo4j/readme-queries.ts';
 import { clearDatabase, connect } from '../support/neo4j-server.ts';
 import { addDemo, runCli, servedAt, startCli } from '../support/run-cli.ts';
+import { smallList } from '../support/small-bibliography.ts';
 import { Wire } from '../support/wire.ts';
 
 const server = inject('neo4j');
@@ -24,6 +25,17 @@ beforeAll(async () => {
 });
 afterAll(() => rm(home, { recursive: true, force: true }));
 
+/** More papers than one transaction of a copy takes, but few citations: the demo would take a minute to copy twice. */
+async function useLighterLibrary(): Promise<void> {
+  await rm(home, { recursive: true });
+  await mkdir(home);
+  const pairs = Array.from({ length: 2_600 }, (_, at) => `10.1000/a${at},10.1000/b${at}\n`);
+  await writeFile(join(home, 'pairs.csv'), `citing,cited\n${pairs.join('')}`);
+  await writeFile(join(home, 'list.md'), smallList);
+  expect(await runCli(['import', 'pairs.csv'], { home })).toMatchObject({ code: 0 });
+  expect(await runCli(['ingest', 'list.md'], { home })).toMatchObject({ code: 0 });
+}
+
 describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
   it('ingests the bundled list and collection, twice, and exports what SQLite exports, byte for byte', {
     timeout: 900_000,
@@ -35,6 +47,7 @@ describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
     expect(first).toMatchObject({ code: 0 });
     const again = await runCli(['ingest', '--bundled'], onNeo4j);
     expect(again.stdout).toMatch(/^The graph has not changed/m);
+    expect(await runCli(['doctor'], onNeo4j)).toMatchObject({ code: 0, stdout: 'Nothing is wrong.\n' });
     for (const args of [
       ['--all', '--format', 'csl-json'],
       ['--list', 'distributed-systems', '--format', 'bibtex'],
@@ -78,6 +91,7 @@ describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
   });
 
   it('deletes a graph of an earlier Stemma only with --replace', async () => {
+    await useLighterLibrary();
     const driver = connect(server);
     await clearDatabase(driver);
     await driver.executeQuery("CREATE (:Meta {id: 'stemma', schema: 1}), (:Paper {id: 'only-here'})");
@@ -100,6 +114,7 @@ describe('everything runs on Neo4j when STEMMA_STORE says so', () => {
       return { papers, citations, lists };
     };
     expect(size(there)).toEqual(size(here));
+    expect(size(there).papers).toBeGreaterThan(5_200);
   });
 
   it('shows what was ingested while the server was away, when it is back', async () => {

@@ -26,19 +26,21 @@ async function storeOf(release, moreFiles = {}) {
   return { ...(await homeWith({ ...files, ...moreFiles }, settings)), shown };
 }
 
-it.each(releases)('a store of release %s opens whole', async (release) => {
-  const place = await storeOf(release);
-  await expectWhole(place, place.shown);
-});
+describe.each(releases)('a store of release %s', (release) => {
+  it('opens whole', async () => {
+    const place = await storeOf(release);
+    await expectWhole(place, place.shown);
+  });
 
-it.each(releases)('a store of release %s keeps every id and citation key through new ingests', async (release) => {
-  const place = await storeOf(release);
-  const { records } = await driver.executeQuery('MATCH (p:Paper) RETURN p.id');
-  await expectNamesKept(
-    place,
-    place.shown,
-    records.map((row) => row.get(0)),
-  );
+  it('keeps every id and citation key through new ingests', async () => {
+    const place = await storeOf(release);
+    const { records } = await driver.executeQuery('MATCH (p:Paper) RETURN p.id');
+    await expectNamesKept(
+      place,
+      place.shown,
+      records.map((row) => row.get(0)),
+    );
+  });
 });
 
 describe('a store of 0.1', () => {

@@ -5,8 +5,17 @@ const column = async (driver, statement, parameters) =>
   (await driver.executeQuery(statement, parameters)).records.map((row) => row.get(0));
 const ownIndexes = "SHOW INDEXES YIELD * WHERE type <> 'LOOKUP' AND owningConstraint IS NULL";
 
-export async function resetDatabase(driver) {
+const schemaOf = async (driver) => [
+  ...(await column(driver, 'SHOW CONSTRAINTS YIELD createStatement')),
+  ...(await column(driver, `${ownIndexes} RETURN createStatement`)),
+];
+
+async function removeNodes(driver) {
   while ((await column(driver, 'MATCH (n) WITH n LIMIT 5000 DETACH DELETE n RETURN count(*)'))[0] > 0);
+}
+
+export async function resetDatabase(driver) {
+  await removeNodes(driver);
   for (const name of await column(driver, 'SHOW CONSTRAINTS YIELD name'))
     await column(driver, `DROP CONSTRAINT ${name}`);
   for (const name of await column(driver, `${ownIndexes} RETURN name`)) await column(driver, `DROP INDEX ${name}`);
@@ -14,10 +23,7 @@ export async function resetDatabase(driver) {
 
 export async function dumpDatabase(driver) {
   const dump = {
-    schema: [
-      ...(await column(driver, 'SHOW CONSTRAINTS YIELD createStatement')),
-      ...(await column(driver, `${ownIndexes} RETURN createStatement`)),
-    ],
+    schema: await schemaOf(driver),
     nodes: await column(driver, 'MATCH (n) RETURN [id(n), labels(n), properties(n)] ORDER BY id(n)'),
     relationships: await column(
       driver,
@@ -31,8 +37,13 @@ export async function loadDatabase(driver, dump) {
   const { schema, nodes, relationships } = JSON.parse(JSON.stringify(dump), (_, value) =>
     Number.isInteger(value) ? int(value) : value,
   );
-  await resetDatabase(driver);
-  for (const statement of schema) await column(driver, statement);
+  // Keep a schema that is the same: after a change of it, the server plans every statement again.
+  if (String(await schemaOf(driver)) === String(schema)) {
+    await removeNodes(driver);
+  } else {
+    await resetDatabase(driver);
+    for (const statement of schema) await column(driver, statement);
+  }
   const created = await column(
     driver,
     'UNWIND $nodes AS row CREATE (n:$(row[1])) SET n = row[2] RETURN [row[0], elementId(n)]',

@@ -52,7 +52,7 @@ export async function startNeo4j(setup: Neo4jSetup = {}): Promise<Neo4jServer> {
   const home = mkdtempSync(join(tmpdir(), 'stemma-neo4j-'));
   const port = await freePort();
   const address = { url: `bolt://127.0.0.1:${port}`, user: 'neo4j', password: randomBytes(12).toString('hex') };
-  configure(home, port, { heap, pageCache }, setup.database);
+  configure(home, port, { heap, pageCache }, setup.database, isMeasured ? [] : quickSettings);
   await administer(lib, home, ['dbms', 'set-initial-password', address.password]);
   if (importing !== undefined) await administer(lib, home, ['database', 'import', 'full', 'neo4j', ...importing]);
   let process_ = await launch(lib, home, address, options);
@@ -118,7 +118,16 @@ async function freePort(): Promise<number> {
   return address.port;
 }
 
-function configure(home: string, port: number, memory: { heap: string; pageCache: string }, database = 'neo4j'): void {
+/** Tests empty and fill the database all the time. By default the server would plan each statement again every ten seconds. */
+const quickSettings = ['dbms.cypher.min_replan_interval=5m'];
+
+function configure(
+  home: string,
+  port: number,
+  memory: { heap: string; pageCache: string },
+  database = 'neo4j',
+  more: readonly string[] = [],
+): void {
   mkdirSync(join(home, 'conf'));
   mkdirSync(join(home, 'logs'));
   const settings = [
@@ -130,6 +139,7 @@ function configure(home: string, port: number, memory: { heap: string; pageCache
     `server.memory.pagecache.size=${memory.pageCache}`,
     'db.tx_log.preallocate=false',
     'dbms.usage_report.enabled=false',
+    ...more,
   ];
   writeFileSync(join(home, 'conf', 'neo4j.conf'), `${settings.join('\n')}\n`);
 }
@@ -148,6 +158,8 @@ const openModules = ['java.nio', 'java.io', 'sun.nio.ch', 'java.util.concurrent'
 /** The better compiler and the check of each class cost more than they gain a server that lives for a minute. */
 const quickStart = [
   '-XX:TieredStopAtLevel=1',
+  // The option above cuts the cache of compiled code to 48 MB, which Neo4j fills within two minutes.
+  '-XX:ReservedCodeCacheSize=240m',
   '-XX:+UseSerialGC',
   '-XX:+UnlockDiagnosticVMOptions',
   '-XX:-BytecodeVerificationRemote',

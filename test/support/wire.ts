@@ -8,8 +8,9 @@ export class Wire {
   #port = 0;
 
   constructor(target: URL) {
-    this.#server = createServer((near) => {
-      const far = dial(Number(target.port), target.hostname);
+    // Without `noDelay`, each small message would wait 40 ms for an acknowledgement.
+    this.#server = createServer({ noDelay: true }, (near) => {
+      const far = dial({ port: Number(target.port), host: target.hostname, noDelay: true });
       for (const [from, to] of [
         [near, far],
         [far, near],
