@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
 # Installs Stemma outside the checkout, from a tarball (the working tree) and from a git URL (the last commit), and does
 # the main job with each: as a command, as a server, and from a TypeScript program. Needs the npm registry or its cache.
+# Usage: run.sh [TARBALL]   without a tarball, runs `npm pack`, which builds `dist` again
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
+packed=${1:+$(realpath "$1")}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 unset "${!STEMMA_@}" npm_config_local_prefix
@@ -40,7 +42,7 @@ install_and_use() {
 git=$!
 (
   cd "$root"
-  npm pack --loglevel=warn --pack-destination "$work"
+  if [ -n "$packed" ]; then cp "$packed" "$work"; else npm pack --loglevel=warn --pack-destination "$work"; fi
   install_and_use tarball "$work"/stemma-*.tgz
 ) >"$work/tarball.log" 2>&1 &
 tarball=$!
