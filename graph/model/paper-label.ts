@@ -4,6 +4,7 @@
  * year. Papers that would be called the same get more words.
  */
 import type { StoredPaper } from './paper.ts';
+import { plainSurname } from './plain-name.ts';
 
 type Labeled = Pick<StoredPaper, 'id' | 'title' | 'titleStatus' | 'year' | 'authors'> & {
   readonly shortName?: string;
@@ -61,12 +62,17 @@ export function describePaper({ title, titleStatus, authors, year }: Omit<Labele
 
 /** Surname of the first author: suffixes such as "Jr." and dates that some sources append are not surnames. */
 export function surname(name: string): string {
+  return plainSurname(name) ?? anySurname(name);
+}
+
+function anySurname(name: string): string {
   const plain = name.replace(/\([^)]*\)|\b\d{4}\b|,? et\.? al\.?$/g, ' ').trim();
   const [beforeComma = '', afterComma] = plain.split(/,\s*/);
   if (afterComma !== undefined && !isSuffix(afterComma)) return beforeComma.trim();
   const words = beforeComma.split(/\s+/).filter((word) => word !== '' && !isSuffix(word));
   const particle = words.findIndex(
-    (word, at) => at > 0 && at < words.length - 1 && /^(van|von|de|der|den|di|da|la|le|du|dos|el)$/i.test(word),
+    (word, at) =>
+      at > 0 && at < words.length - 1 && /^(van|von|de|der|den|di|da|dal|del|della|la|le|du|dos|el)$/i.test(word),
   );
   return (particle < 0 ? words.slice(-1) : words.slice(particle)).join(' ');
 }

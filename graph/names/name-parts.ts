@@ -4,6 +4,7 @@
  */
 import { memoize } from '../model/memoize.ts';
 import type { Author } from '../model/paper.ts';
+import { plainSurname } from '../model/plain-name.ts';
 
 /** A person in parts, or a body of people under one literal name. */
 export interface CslName {
@@ -89,14 +90,12 @@ export function hasUnnamed(authors: readonly Author[]): boolean {
 
 /** Like `parseName`, and reads the forms of databases too: "Berg A.B.", "Okoro BA", "J. Gray et al.", "Wei Wang 0001". */
 export function guessName(printed: string): CslName | null {
-  const [, given, family] = initialsAndSurname.exec(printed) ?? [];
-  if (family !== undefined && !namesBody(family)) return { family, given: given! };
+  const family = plainSurname(printed);
+  if (family !== undefined && !namesBody(family) && !family.startsWith('Collab'))
+    return { family, given: printed.slice(0, -family.length - 1) };
   const parts = guessed(printed);
   return parts && { ...parts };
 }
-
-/** Most names of a database: "A. B. Berg". */
-const initialsAndSurname = /^((?:[A-Z]\. ){0,3}[A-Z]\.) ((?!Collab)[A-Z][a-z]{3,})$/;
 
 /** An ingest asks for a name when it reads it, shows it and makes a key of it. */
 const guessed = memoize(guessAnew);

@@ -6,6 +6,7 @@
 import { distance } from 'fastest-levenshtein';
 import { foldLetters } from '../../graph/model/folding.ts';
 import { memoize } from '../../graph/model/memoize.ts';
+import { plainSurname } from '../../graph/model/plain-name.ts';
 import { withoutMarkup } from '../titles.ts';
 
 /** Surnames of an author list, folded, in its order, without repeats. */
@@ -47,11 +48,8 @@ export function toSurnames(names: readonly string[]): SurnameList {
  * written too variously to compare). A trailing number of dblp's homonyms and Jr./III are dropped.
  */
 export function toSurname(name: string): string {
-  return initialsAndSurname.exec(name)?.[1]?.toLowerCase() ?? anySurname(name);
+  return plainSurname(name)?.toLowerCase() ?? anySurname(name);
 }
-
-/** Most names of a database. */
-const initialsAndSurname = /^(?:[A-Z]\. )+([A-Z][a-z]{3,})$/;
 
 const anySurname = memoize((name): string => {
   const folded = foldLetters(withoutMarkup(name)).replace(/\s+\d{4}$/, '');

@@ -118,12 +118,11 @@ class Holders {
 
   /** Adds to `sums` how much each paper that is in shares with these features. */
   addShared({ numbers, weights }: Features, sums: Float64Array): void {
+    const [papers, held] = [this.#papers, this.#weights];
     for (let i = 0; i < numbers.length; i++) {
-      const feature = numbers[i]!;
       const weight = weights[i]!;
-      for (let at = this.#starts[feature]!; at < this.#ends[feature]!; at++) {
-        sums[this.#papers[at]!]! += weight * this.#weights[at]!;
-      }
+      const end = this.#ends[numbers[i]!]!;
+      for (let at = this.#starts[numbers[i]!]!; at < end; at++) sums[papers[at]!]! += weight * held[at]!;
     }
   }
 }

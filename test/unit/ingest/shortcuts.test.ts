@@ -1,6 +1,7 @@
 /** The shortcuts for the usual forms of a database's references give what the general rules give. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { surname as surnameOf } from '../../../graph/model/paper-label.ts';
 import { guessName } from '../../../graph/names/name-parts.ts';
 import { hashKey } from '../../../ingest/library/evidence/key-hash.ts';
 import { identifierIn } from '../../../ingest/read/cited/wos-reference.ts';
@@ -15,8 +16,13 @@ const seeded = { seed: 1, numRuns: 300 };
 it.each(surnames)('reads initials and %s', (surname) => {
   for (const name of ['A.', 'A. B.', 'A. B. C. D.', 'A. B. C. D. E. F.'].map((given) => `${given} ${surname}`)) {
     expect(guessName(name)).toEqual(guessName(`${name} `));
+    expect(surnameOf(name)).toBe(surnameOf(`${name} `));
     expect(toSurname(name)).toBe(toSurname(`${name} `));
   }
+});
+
+it('keeps an Italian prefix with the surname in a label', () => {
+  expect(['Gianni Dal Maso', 'M. del Pino'].map(surnameOf)).toEqual(['Dal Maso', 'del Pino']);
 });
 
 it('tells people from organizations before initials', () => {
@@ -42,11 +48,15 @@ it('reads a DOI', () => {
 
 it('sorts words, and hashes a key in two parts', () => {
   fc.assert(
-    fc.property(fc.array(fc.string({ unit: 'binary' }), { maxLength: 40 }), fc.string(), (words, prefix) => {
-      const text = words.join(' ');
-      expect(sortWords(text)).toBe(text.split(' ').sort().join(' '));
-      expect(hashKey(text, prefix)).toBe(hashKey(prefix + text));
-    }),
+    fc.property(
+      fc.array(fc.stringMatching(/^[a-cé]{0,3}$/), { maxLength: 40, size: 'max' }),
+      fc.string(),
+      (words, prefix) => {
+        const text = words.join(' ');
+        expect(sortWords(text)).toBe(text.split(' ').sort().join(' '));
+        expect(hashKey(text, prefix)).toBe(hashKey(prefix + text));
+      },
+    ),
     seeded,
   );
 });

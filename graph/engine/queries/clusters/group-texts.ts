@@ -76,8 +76,7 @@ function toText({ title, abstract, print }: StoredPaper): GroupText {
 /** Capitalizes the words of a phrase that are names: by how sentences of the texts write them, else by the dictionary. */
 export function withProperNames(phrase: string, texts: readonly GroupText[]): string {
   const prose = texts.map(({ title, abstract }) => `${isTitleCase(title) ? '' : title}. ${abstract ?? ''}`).join('. ');
-  const midSentence = prose.match(/(?<=[\p{L},][ –‐-])\p{L}+/gu) ?? [];
-  const count = (spelling: string): number => midSentence.filter((each) => each === spelling).length;
+  const count = (word: string): number => countMidSentence(prose, word);
   const capitalized = (word: string): string => word[0]!.toUpperCase() + word.slice(1);
   const named = phrase.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
     const [upper, lower] = [count(capitalized(word)), count(word)];
@@ -92,4 +91,14 @@ export function withProperNames(phrase: string, texts: readonly GroupText[]): st
       ? capitalized(word)
       : word,
   );
+}
+
+/** How often the word stands in the text, other than at the beginning of a sentence. */
+function countMidSentence(text: string, word: string): number {
+  let count = 0;
+  for (let at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+    const [before, after] = [text.slice(Math.max(0, at - 3), at), text.slice(at + word.length, at + word.length + 2)];
+    if (/[\p{L},][ –‐-]$/u.test(before) && !/^\p{L}/u.test(after)) count++;
+  }
+  return count;
 }

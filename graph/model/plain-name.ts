@@ -1,0 +1,8 @@
+/** Most names in a database's references are initials and one word, "A. B. Berg". Readers of names take them without their rules. */
+
+const initialsAndSurname = /^(?:[A-Z]\. ){1,4}[A-Z][a-z]{3,}$/;
+
+/** The surname of such a name; undefined for any other. */
+export function plainSurname(name: string): string | undefined {
+  return initialsAndSurname.test(name) ? name.slice(name.lastIndexOf(' ') + 1) : undefined;
+}
