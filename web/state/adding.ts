@@ -64,6 +64,10 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
       if (ended.status === 'done') {
         await readAgain(given, (ended.report as JobReport).lists[0]!.id);
         follow();
+      } else if (ended.status === 'cancelled') {
+        // A job that had begun may have stored some of its records.
+        if (ended.startedAt === null) showIfSettled();
+        else follow();
       } else if (ended.status === 'failed') {
         change(given, { failure: { message: ended.problem ?? 'The list could not be read.', hint: null } });
       }
@@ -85,7 +89,9 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
 
   function showIfSettled() {
     const isSettled = (each: AddedList) =>
-      each.failure !== null || (each.read !== null && groupsOf(each).open.length === 0);
+      each.failure !== null ||
+      each.job?.status === 'cancelled' ||
+      (each.read !== null && groupsOf(each).open.length === 0);
     if (isBehind.peek() && lists.peek().every(isSettled)) show();
   }
 
