@@ -39,7 +39,8 @@ const shortSearch = 500;
 // Abbreviations made of abbreviations double with each line: together they may put in so many characters, and the file's length.
 const mostPutIn = 1_000_000;
 // Scopus numbers some fields behind a space: "funding_text 1".
-const fieldStart = /([^\s={}(),"#%@]+)(?:[ \u00a0]\d\d?)?\s*=\s*/y;
+/** Web of Science writes one name with spaces. */
+const fieldStart = /(Early Access [A-Z][a-z]+|[^\s={}(),"#%@]+)(?:[ \u00a0]\d\d?)?\s*=\s*/y;
 const goesOn = /\s*,?\s*[a-z][\w-]*\s*=\s*["{\d]/iy;
 const bareWord = /[^\s,#{}()"=]+/y;
 const spaces = /(?:\s|%[^\n]*)*/y;
@@ -147,7 +148,7 @@ class BibtexScanner {
       this.#skipUnexpected();
       return;
     }
-    const name = found[1]!.toLowerCase();
+    const name = found[1]!.toLowerCase().replaceAll(' ', '');
     const value = this.#readValue(name);
     if (!fields.has(name)) fields.set(name, value);
     this.#match(spaces, this.#at);

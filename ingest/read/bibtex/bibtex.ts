@@ -70,7 +70,7 @@ export function readBibtexList(text: string, options: { readonly name: string })
     for (const field of latexFields)
       checkLength('field', entry.fields.get(field), `${options.name}, line ${entry.line}`);
     const { rest, cited } = splitCited(entry);
-    const read = readEntry(withUsualNames(rest), keys, groups);
+    const read = readEntry(withEarlyYear(withUsualNames(rest)), keys, groups);
     entries.push(cited === undefined ? read.entry : { ...read.entry, references: readCited(cited) });
     for (const problem of read.problems)
       warnings.push(`${options.name}, line ${entry.line}: ${label(entry)}: ${problem}`);
@@ -101,6 +101,14 @@ function withUsualNames(entry: BibtexEntry): BibtexEntry {
     ...entry,
     fields: new Map(entry.fields).set('author', author.replace(/\b[A-Z'-]{2,40}(?=,)/g, withoutCapitals)),
   };
+}
+
+/** Web of Science gives a paper no year until it is in an issue. */
+function withEarlyYear(entry: BibtexEntry): BibtexEntry {
+  const year = /\d{4}/.exec(entry.fields.get('earlyaccessdate') ?? '')?.[0];
+  return year === undefined || entry.fields.has('year')
+    ? entry
+    : { ...entry, fields: new Map(entry.fields).set('year', year) };
 }
 
 function readEntry(

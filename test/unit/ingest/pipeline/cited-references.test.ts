@@ -45,6 +45,15 @@ describe('cited references are read', () => {
   });
 
   it.each([
+    ['Early Access Date = {{APR 2020}}', 2020],
+    ['EarlyAccessDate = {APR 2020}', 2020],
+    ['Year = {{2021}},\nEarly Access Date = {{DEC 2020}}', 2021],
+  ])("with the year of Web of Science's %s", async (fields, year) => {
+    const read = await readFileOf('export', `@article{ WOS:1,\nTitle = {{Tidal mixing}},\n${fields},\n}`);
+    expect([read.entries[0].year, read.warnings]).toEqual([year, []]);
+  });
+
+  it.each([
     ['Holm, E., 2001, COAST LETT, V12, P45', 'E. Holm', 'COAST LETT'],
     ['Holm, Eva, 2001, Coastal Letters, V12, P45', 'Eva Holm', 'Coastal Letters'],
     ['[王清杰 Wang Qingjie], 2001, [海岸快报, Coastal Letters], V12, P45', 'Qingjie Wang', 'Coastal Letters'],
