@@ -16,6 +16,9 @@ const longest = 26;
 const articleKind =
   /\b(?:review|article|editorial|commentary|report|correction|erratum|retracted|announcement|perspective)$/i;
 
+/** Their last word alone names nobody: "R Core Team". */
+const shortBody = /^[^,.]+ (?:Team|Group|Nations|Academies|Commission|Council|Consortium|Collaboration)$|^World Bank$/;
+
 /** One label for each paper, no two the same as far as titles and years can tell. */
 export function labelsOf(papers: readonly Labeled[]): ReadonlyMap<string, string> {
   const labels = new Map(papers.map((paper) => [paper.id, labelOf(paper)]));
@@ -67,6 +70,7 @@ export function surname(name: string): string {
 
 function anySurname(name: string): string {
   const plain = name.replace(/\([^)]*\)|\b\d{4}\b|,? et\.? al\.?$/g, ' ').trim();
+  if (plain.length <= longest && shortBody.test(plain)) return plain;
   const [beforeComma = '', afterComma] = plain.split(/,\s*/);
   if (afterComma !== undefined && !isSuffix(afterComma)) return beforeComma.trim();
   const words = beforeComma.split(/\s+/).filter((word) => word !== '' && !isSuffix(word));

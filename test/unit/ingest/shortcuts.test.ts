@@ -21,10 +21,6 @@ it.each(surnames)('reads initials and %s', (surname) => {
   }
 });
 
-it('keeps an Italian prefix with the surname in a label', () => {
-  expect(['Gianni Dal Maso', 'M. del Pino'].map(surnameOf)).toEqual(['Dal Maso', 'del Pino']);
-});
-
 it('tells people from organizations before initials', () => {
   expect(['Berg AB', 'Team RC', 'Collaboration A'].map(readPerson)).toEqual([
     { family: 'Berg', given: 'A. B.' },

@@ -59,3 +59,12 @@ describe('surnames', () => {
     expect(surname(name)).toBe(expected);
   });
 });
+
+it.each([
+  ['Gianni Dal Maso', 'Dal Maso'],
+  ['M. del Pino', 'del Pino'],
+  ['R Core Team', 'R Core Team'],
+  ['Randolph E. Bank', 'Bank'],
+])('labels a work of %s by "%s"', (name, shown) => {
+  expect(surname(name)).toBe(shown);
+});
