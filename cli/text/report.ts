@@ -19,6 +19,7 @@ export function describeReport(report: IngestReport): string {
   }
   lines.push(...(report.topics ?? []).map(describeTopic), describeGraph(report));
   lines.push(
+    ...describeUnlinked(report),
     ...describeCorrections(report),
     ...describeLeft(report.left),
     ...describePdfs(report),
@@ -39,6 +40,16 @@ function describeGraph({ papers, full, citations, changed, graphBehind }: Ingest
   if (graphBehind !== null) return `The library has it; the graph follows later: ${graphBehind}`;
   const isSame = changed.papers === 0 && changed.citations === 0 && changed.removedPapers === 0;
   return isSame ? `The graph has not changed: ${size}.` : `The graph now has ${size}.`;
+}
+
+/** So many papers without one citation are most often an export that was saved without its references. */
+const manyUnlinked = 20;
+
+function describeUnlinked({ full, citations, graphBehind }: IngestReport): string[] {
+  if (citations > 0 || full < manyUnlinked || graphBehind !== null) return [];
+  return [
+    'Without citations, trees and plans say little. Export with cited references, or ingest again with a network.',
+  ];
 }
 
 function describeKeys({ changedKeys = [] }: IngestReport): string[] {

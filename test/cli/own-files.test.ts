@@ -86,3 +86,10 @@ it('with open reading, only a reader with the token sees the folders of files', 
   }
   expect((await request(app).get('/api/jobs').auth(token, { type: 'bearer' })).text).toContain('private-grant');
 });
+
+it('an export without cited references says what that means', async () => {
+  const record = (_, n) => `PT J\nAF Smith, Ann\nTI Snails of region ${n + 1}\nPY 2001\nER\n\n`;
+  const text = `FN Clarivate Analytics Web of Science\nVR 1.0\n${Array.from({ length: 20 }, record).join('')}EF\n`;
+  const { stemma } = await homeWith({ 'saved.txt': Buffer.from(text) });
+  expect((await stemma('ingest saved.txt --no-bundled-lookup')).stdout).toContain('Export with cited references');
+});
