@@ -98,9 +98,7 @@ function another(store: Connection): Connection {
 /** NORMAL: after the end of the process nothing is lost; after a power failure at most the last calls are. */
 function configure(connection: Connection): void {
   connection.get('PRAGMA journal_mode = WAL');
-  connection.exec(
-    'PRAGMA synchronous = NORMAL; PRAGMA foreign_keys = ON; PRAGMA cache_size = -32000; PRAGMA temp_store = MEMORY',
-  );
+  connection.exec('PRAGMA synchronous = NORMAL; PRAGMA foreign_keys = ON; PRAGMA cache_size = -32000');
   connection.get('PRAGMA journal_size_limit = 67108864');
 }
 
