@@ -152,8 +152,8 @@ CREATE TABLE changed_lines (list TEXT NOT NULL, position INTEGER NOT NULL, chang
 `;
 
 /**
- * Bodies of works and references may be arrays from here on (`graph/sqlite/packed.ts`), a form that one reference prints may
- * have none, and the text of a list may be compressed. No row changes.
+ * Bodies of works and references may be arrays from here on (`graph/sqlite/packed.ts`), that of a form may be a count or
+ * absent, and the text of a list may be compressed. No row changes.
  */
 const packedBodies = () => {};
 
