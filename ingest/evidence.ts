@@ -23,7 +23,7 @@ export interface Evidence {
   readonly references: readonly SourceReference[];
 }
 
-/** By the key of the citing record, each in its order. */
+/** The references of each record in their printed order, by record key. They may be parsed only when iterated. */
 export type ReferenceLists = ReadonlyMap<string, Iterable<Omit<SourceReference, 'record' | 'order'>>>;
 
 /** The source of records read from PDFs. Their fields are inferred from a page's layout, so all other records go first. */

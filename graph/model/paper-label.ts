@@ -16,7 +16,7 @@ const longest = 26;
 const articleKind =
   /\b(?:review|article|editorial|commentary|report|correction|erratum|retracted|announcement|perspective)$/i;
 
-/** Their last word alone names nobody: "R Core Team". */
+/** Organizations whose whole name is the label: "R Core Team", not "Team". */
 const shortBody = /^[^,.]+ (?:Team|Group|Nations|Academies|Commission|Council|Consortium|Collaboration)$|^World Bank$/;
 
 /** One label for each paper, no two the same as far as titles and years can tell. */

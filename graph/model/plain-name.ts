@@ -1,4 +1,4 @@
-/** Most names in a database's references are initials and one word, "A. B. Berg". Readers of names take them without their rules. */
+/** A shortcut for name parsers: most names in a database's references are initials and one word, such as "A. B. Berg". */
 
 const initialsAndSurname = /^(?:[A-Z]\. ){1,4}[A-Z][a-z]{3,}$/;
 

@@ -108,7 +108,7 @@ const shares = {
   'fetch-pdfs': 2,
 } as const;
 
-/** How much of the job is done, in [0, 1]. Merging and storing a large list take most of the time, and count anew. */
+/** How much of the job is done, in [0, 1]. For a large list it starts again at the merge, which takes most of the time. */
 export function doneShare({ status, progress }: Pick<RunningJob, 'status' | 'progress'>): number {
   if (status === 'done') return 1;
   const storing = storingOf(progress);

@@ -8,7 +8,7 @@ import type { GraphChanges } from '../graph-store.ts';
 /** A transaction about more papers says so little that reading everything is as fast. */
 const mostPapers = 20_000;
 const transactionsKept = 500;
-/** Of the ids of all transactions that are kept. */
+/** Limits the total size of the stored id lists; the oldest are deleted first. */
 const mostBytes = 1_000_000;
 
 /** @param version that the transaction has led to */

@@ -214,7 +214,7 @@ export class KeyRows {
     this.#connection.run('UPDATE citation_keys SET rank = ? WHERE key = ?', [rank, key]);
   }
 
-  /** In lower case, the keys that are one of these bases and more letters. */
+  /** The stored keys that begin with one of these bases and are longer, in lower case. */
   #beginningWith(bases: readonly string[]): Set<string> {
     if (bases.length === 0) return new Set();
     const sql = `SELECT lower(k.key) FROM json_each(?) AS base

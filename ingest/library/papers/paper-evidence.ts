@@ -208,6 +208,7 @@ export class PaperEvidence {
 
   /** For each record of these papers, the other works that its references mean. */
   #printed(ids: readonly string[]) {
+    // `'' ||` keeps the list a text, which is parsed below.
     const rows = this.#connection.all<[string, string, string, string]>(
       `SELECT own.id, r.key, r.source, '' || (
            SELECT json_group_array(json_array(s.position, w.id, json(iif(${mayTell}, s.body -> 'influence', NULL))))

@@ -38,8 +38,7 @@ const patience = 2_000_000;
 const shortSearch = 500;
 // Abbreviations made of abbreviations double with each line: together they may put in so many characters, and the file's length.
 const mostPutIn = 1_000_000;
-// Scopus numbers some fields behind a space: "funding_text 1".
-/** Web of Science writes one name with spaces. */
+// Some field names have spaces: "funding_text 1" in Scopus, "Early Access Date" in Web of Science.
 const fieldStart = /(Early Access [A-Z][a-z]+|[^\s={}(),"#%@]+)(?:[ \u00a0]\d\d?)?\s*=\s*/y;
 const goesOn = /\s*,?\s*[a-z][\w-]*\s*=\s*["{\d]/iy;
 const bareWord = /[^\s,#{}()"=]+/y;

@@ -1,4 +1,4 @@
-/** DOIs as databases print them. */
+/** Removes the end of a publisher's URL from a DOI. */
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 
 /** What is left of a publisher's URL when a database copies the DOI from it. */

@@ -107,6 +107,7 @@ export function readPerson(written: string): CslName | null {
   return { family: withoutCapitals(family), given: given.trim(), ...(junior && { suffix: junior }) };
 }
 
+/** Whether the name is an organization's. Skips the full parser for the usual form, "Berg AB". */
 function isLiteral(name: string): boolean {
   const isPlain = /^(?!Collab)[A-Z][a-z]{3,} [A-Z]{1,3}$/.test(name) && !namesBody(name);
   return !isPlain && guessName(name)?.literal !== undefined;
