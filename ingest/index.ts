@@ -21,6 +21,7 @@ export type { Job, Library } from './library/library.ts';
 export { viewOf } from './library/library-view.ts';
 export { keepPosted, type PostedList, postedFiles, readPosted, removePosted } from './library/lists/posted-lists.ts';
 export { openLibrary } from './library/open-library.ts';
+export { collectionId } from './library/saved-rows.ts';
 export type { Stores } from './library/stores.ts';
 export { migrateNeo4j } from './library/upgrade/former-neo4j.ts';
 export { openBibtexFile } from './pipeline/bibtex-file.ts';

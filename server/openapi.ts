@@ -40,8 +40,8 @@ function paths(routes: readonly AnyRoute[], config: Exposure): JsonObject {
   return byPath;
 }
 
-function needsToken({ writes = false, path }: AnyRoute, config: Exposure): boolean {
-  return config.token !== null && (writes || (isReadingClosed(config) && !isForWatchers(path)));
+function needsToken({ writes = false, isPrivate = false, path }: AnyRoute, config: Exposure): boolean {
+  return config.token !== null && (writes || isPrivate || (isReadingClosed(config) && !isForWatchers(path)));
 }
 
 function operation(route: AnyRoute, isClosed: boolean): JsonObject {

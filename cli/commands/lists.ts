@@ -17,6 +17,10 @@ export async function listsCommand(options: ListsCommandOptions): Promise<void> 
     const lists = library.lists
       .all()
       .map((list) => ({ ...summarizeList(list, library.lists.entries(list.id)), origin: list.origin }));
+    for (const { id, name, papers } of library.saved.all('collection').values()) {
+      const entries = papers.map(() => ({ status: 'matched' as const }));
+      lists.push({ ...summarizeList({ id, title: name, url: null }, entries), origin: 'a collection of saved papers' });
+    }
     if (options.json === true) process.stdout.write(lists.map((list) => `${JSON.stringify(list)}\n`).join(''));
     else if (lists.length === 0)
       process.stderr.write('The graph has no lists. Add one with: stemma ingest README.md\n');
@@ -28,12 +32,14 @@ function describeList({ id, title, origin, entries, ...list }: ListSummary & { o
   return `${id}\n  ${title}: ${foundInWords(list)}, ${counted(entries, 'entry', 'entries')}\n  ${origin}\n`;
 }
 
-/** Changes the title and keeps the id, so that links and decisions still lead to the list. */
+/** Changes the title and keeps the id, so that links and decisions still lead to the list. A collection's id follows its name. */
 export async function renameListCommand(id: string, title: string, options: ListsCommandOptions): Promise<void> {
   const named = title.trim();
   if (named === '') throw new StemmaError('wrong-use', 'stemma lists rename needs a title that is not empty.');
   await withStores(options, async (stores) => {
     await stores.library.transaction(async (library) => {
+      const saved = library.saved.get('collection', id);
+      if (saved !== undefined) return void library.saved.putCollection(id, named, saved.papers);
       const stored = library.lists.find(id);
       if (stored === undefined) throw noSuchList(library, id);
       library.lists.write({ ...stored.list, title: named, titleGiven: true });
@@ -46,8 +52,13 @@ export async function renameListCommand(id: string, title: string, options: List
 
 export async function removeListCommand(ids: readonly string[], options: ListsCommandOptions): Promise<void> {
   await withStores(options, async (stores) => {
-    for (const id of ids) if (stores.library.lists.find(id) === undefined) throw noSuchList(stores.library, id);
-    const report = await ingest(stores, { lists: [], collections: [], sources: [], removeLists: ids });
+    const saved = ids.filter((id) => stores.library.saved.get('collection', id) !== undefined);
+    const removeLists = ids.filter((id) => !saved.includes(id));
+    for (const id of removeLists) if (stores.library.lists.find(id) === undefined) throw noSuchList(stores.library, id);
+    const report = await ingest(stores, { lists: [], collections: [], sources: [], removeLists });
+    await stores.library.transaction(async (library) => {
+      for (const id of saved) library.saved.set('collection', id, null);
+    });
     const { removedPapers } = report.changed;
     const with_ = removedPapers === 0 ? '' : `, and ${counted(removedPapers, 'paper')} that only its lines named`;
     const rest =
@@ -59,7 +70,7 @@ export async function removeListCommand(ids: readonly string[], options: ListsCo
 }
 
 function noSuchList(library: Library, id: string): StemmaError {
-  const ids = library.lists.all().map((list) => list.id);
+  const ids = [...library.lists.all().map((list) => list.id), ...library.saved.all('collection').keys()];
   return new StemmaError('not-found', `There is no list ${id}.`, {
     hint: ids.length === 0 ? 'The graph has no lists.' : `Lists: ${ids.join(', ')}.`,
   });

@@ -90,6 +90,7 @@ export const paperDetails = z
     url: z.string().nullable(),
     reportedReferenceCount: z.int().nullable().describe('How many references a source says it has'),
     aliases: z.array(z.string()).describe('Other ids that lead here'),
+    note: z.string().exactOptional().describe('Your note; only over HTTP, and only with the token where one is set'),
     listedIn: z.array(
       z.strictObject({
         list: z.string(),

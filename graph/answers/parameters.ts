@@ -38,6 +38,7 @@ export const aboutWords = z
 
 /** Papers that a request may name for a plan. */
 export const maxIncluded = 50;
+export const maxSkipped = 100;
 
 export const studyTime = {
   weeks: wholeNumber(1, 999).exactOptional().describe('How many weeks there are'),

@@ -18,6 +18,7 @@ import { lineage, stemma } from '../answers/lineage.ts';
 import {
   aboutWords,
   maxIncluded,
+  maxSkipped,
   paperIds,
   steps,
   studyTime,
@@ -111,14 +112,18 @@ const definitions = {
       of: subjectName,
       ...studyTime,
       include: z.array(subjectName).max(maxIncluded).default([]).describe('Papers that the plan must contain'),
+      skip: z.array(subjectName).max(maxSkipped).default([]).describe('Papers to leave out; others take their place'),
     },
     answer: plan,
-    handle: async ({ of, include, ...input }, { engine, subject, signal }) =>
-      engine.plan(
-        { ...input, of: await subject(of), include: await Promise.all(include.map((name) => subject(name))) },
+    handle: async ({ of, include, skip, ...input }, { engine, subject, signal }) => {
+      const all = (names: readonly string[]) => Promise.all(names.map((name) => subject(name)));
+      return engine.plan(
+        { ...input, of: await subject(of), include: await all(include), skip: await all(skip) },
         signal,
-      ),
-    say: (input, of, ...include) => sayQuestion({ ...input, ask: 'plan', of, include }),
+      );
+    },
+    say: (input, of, ...named) =>
+      sayQuestion({ ...input, ask: 'plan', of, include: named.slice(0, input.include.length) }),
     http: '/api/plan?of=Raft&weeks=4&hours=5',
     command: {
       arguments: ['of'],

@@ -12,6 +12,16 @@ export interface LibraryView {
   /** By id; imported papers have none. */
   versionEvidence(papers: readonly string[]): ReadonlyMap<string, VersionEvidence>;
   readonly keys?: CitationKeys;
+  collections?(): readonly SavedCollection[];
+  /** By name or id. */
+  collection?(name: string): SavedCollection | undefined;
+}
+
+/** Papers that a reader saved under a name. Its titles name the papers that have left the graph since. */
+export interface SavedCollection {
+  readonly id: string;
+  readonly name: string;
+  readonly papers: readonly { readonly id: string; readonly title: string }[];
 }
 
 export interface CitationKeys {

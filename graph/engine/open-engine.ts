@@ -40,7 +40,7 @@ import { compareSubjects } from './queries/compare/compare.ts';
 import { compareLists } from './queries/compare/compare-lists.ts';
 import { fieldOf } from './queries/field.ts';
 import { lineageOf } from './queries/lineage.ts';
-import { listWithEntries } from './queries/lists.ts';
+import { allLists, listWithEntries } from './queries/lists.ts';
 import { mainPathOf } from './queries/main-path.ts';
 import { mostCitedOf } from './queries/most-cited.ts';
 import { neighboursOf } from './queries/neighbours.ts';
@@ -229,8 +229,8 @@ export function openEngine({
         (loaded) => clusters(loaded, { ...clustersDefaults, ...query }, signal),
         signal,
       ),
-    lists: () => store.lists(),
-    compareLists: (query) => compareLists(store, { limit: 20, ...query }),
+    lists: () => allLists(store, library),
+    compareLists: (query) => compareLists(store, { limit: 20, ...query }, library),
     versionEvidence: (ids) => library?.versionEvidence(ids) ?? new Map(),
     keys: library?.keys,
     bibliography: (list) => library?.bibliography(list) ?? null,

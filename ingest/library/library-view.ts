@@ -2,6 +2,7 @@
 import type { LibraryView } from '../../graph/engine/library-view.ts';
 import type { Library } from './library.ts';
 import { ownBibliography } from './lists/own-bibliography.ts';
+import { collectionId } from './saved-rows.ts';
 
 export function viewOf(library: Library): LibraryView {
   return {
@@ -9,6 +10,8 @@ export function viewOf(library: Library): LibraryView {
     evidenceOf: (list) => new Map(library.lists.entries(list).map(({ key, evidence }) => [key, evidence])),
     versionEvidence: (papers) => library.papers.versionEvidence(papers),
     keys: library.keys,
+    collections: () => [...library.saved.all('collection').values()],
+    collection: (name) => library.saved.get('collection', collectionId(name)),
     bibliography: (id) => {
       const found = library.lists.find(id);
       return found === undefined ? null : ownBibliography(found.list);

@@ -17,6 +17,7 @@ import { PaperEvidence } from './papers/paper-evidence.ts';
 import { WorkGraph } from './papers/work-graph.ts';
 import { WorkRows } from './papers/work-rows.ts';
 import { WorkSearch } from './papers/work-search.ts';
+import { SavedRows } from './saved-rows.ts';
 import { tableNames } from './schema.ts';
 
 /** One thing that was asked of Stemma and what became of it: `ingest` runs use it to know what is already in. */
@@ -50,6 +51,7 @@ export class Library {
   readonly notes: ChangeNotes;
   readonly search: WorkSearch;
   readonly graph: WorkGraph;
+  readonly saved: SavedRows;
   readonly #connection: Connection;
   readonly #writers: Connection[] = [];
   readonly #onClose: (() => void) | undefined;
@@ -65,6 +67,7 @@ export class Library {
     this.keys = new KeyRows(connection);
     this.formerIds = new FormerIds(connection);
     this.pending = new PendingReferences(connection);
+    this.saved = new SavedRows(connection);
     this.graph = new WorkGraph(connection);
     this.search = new WorkSearch(connection, this.works);
     this.papers = new PaperEvidence(connection, this.works, this.imports);

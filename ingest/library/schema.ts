@@ -157,6 +157,8 @@ CREATE TABLE changed_lines (list TEXT NOT NULL, position INTEGER NOT NULL, chang
  */
 const packedBodies = () => {};
 
+const saved = 'CREATE TABLE saved (kind TEXT NOT NULL, key TEXT NOT NULL, body TEXT NOT NULL, PRIMARY KEY (kind, key))';
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -174,6 +176,7 @@ export const libraryPart: SchemaPart = {
     noteCitedWorks,
     singleLines,
     packedBodies,
+    saved,
   ],
 };
 

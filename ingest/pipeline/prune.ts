@@ -1,7 +1,8 @@
 /**
  * Takes out what no reading list and no collection leads to. Kept are the papers that lists mean, papers of collections,
  * everything older that these stand on, step by step along references, and what cites a paper of a list or collection.
- * A kept paper that the user expanded counts like a listed one. What a topic brought stays as long as its list.
+ * A kept paper that the user expanded counts like a listed one. What a topic brought stays as long as its list, and what the
+ * user saved or wrote a note on stays too.
  * What remains is the library that the remaining evidence gives, as if the rest had never come.
  */
 import type { StoredPaper } from '../../graph/model/paper.ts';
@@ -101,7 +102,10 @@ function reachedWorks(library: Library, citations: readonly WorkCitation[]): Set
     const ids = [...library.papers.find(aliases).values()].map(({ id }) => id);
     return [...library.works.find(ids).values()].map(({ n }) => n);
   };
-  const [expanded, ofTopics] = [worksOf(expandedPapers(library)), worksOf(papersOfTopics(library))];
+  const [expanded, ofTopics] = [
+    worksOf(expandedPapers(library)),
+    worksOf([...papersOfTopics(library), ...library.saved.papers()]),
+  ];
   for (;;) {
     const reached = reachedFrom(roots, citations, ofTopics);
     const more = expanded.filter((work) => reached.has(work) && !roots.has(work));

@@ -31,6 +31,8 @@ export interface ServerContext {
 export interface RouteContext extends ServerContext {
   /** Aborted when the client leaves or the time limit is reached; for the engine. */
   readonly signal: AbortSignal;
+  /** The request has the token, or none is set. */
+  readonly isOwner: boolean;
 }
 
 /** An answer in another format than JSON; with a name, browsers save it as a file. */
@@ -55,7 +57,7 @@ export interface Route<
   B extends z.ZodObject | undefined,
   R extends z.ZodType | undefined,
 > {
-  readonly method: 'get' | 'post' | 'put' | 'delete';
+  readonly method: 'get' | 'post' | 'put' | 'patch' | 'delete';
   /** With parameters in braces. `{id}` may span slashes, so that `/api/papers/10.1145/1.2` works unencoded. */
   readonly path: string;
   readonly summary: string;
@@ -76,6 +78,8 @@ export interface Route<
   readonly isKept?: boolean;
   /** Changes something: needs the token wherever one is set. */
   readonly writes?: boolean;
+  /** Needs the token wherever one is set, even if reading is open. */
+  readonly isPrivate?: boolean;
   handle(
     input: { readonly params: Input<P>; readonly query: z.output<Q>; readonly body: Input<B> },
     context: RouteContext,
@@ -83,7 +87,7 @@ export interface Route<
 }
 
 export interface AnyRoute {
-  readonly method: 'get' | 'post' | 'put' | 'delete';
+  readonly method: 'get' | 'post' | 'put' | 'patch' | 'delete';
   readonly path: string;
   readonly summary: string;
   readonly example: string;
@@ -96,6 +100,7 @@ export interface AnyRoute {
   readonly heavy?: boolean;
   readonly isKept?: boolean;
   readonly writes?: boolean;
+  readonly isPrivate?: boolean;
   handle(input: { params: never; query: never; body: never }, context: RouteContext): Promise<unknown>;
 }
 

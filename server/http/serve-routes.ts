@@ -35,7 +35,7 @@ export function serveRoutes(app: IRouter, context: ServerContext, timeLimitMs = 
 
 function guards(route: AnyRoute, { config }: ServerContext): RequestHandler[] {
   return [
-    ...(route.writes === true ? [requireToken(config)] : []),
+    ...(route.writes === true || route.isPrivate === true ? [requireToken(config)] : []),
     ...(route.body === undefined ? [] : [requireJson, express.json({ limit: route.longestBody ?? longestBody })]),
   ];
 }
@@ -51,17 +51,20 @@ function answer(route: AnyRoute, context: ServerContext, kept: KeptAnswers, time
   const gate = route.heavy === true ? new Gate(heavyQuestions) : undefined;
   const [forOwner, forAnybody] = [pathHider(context.config), strictPathHider(context.config, context.library)];
   return async (request, response) => {
+    const isOwner = hasToken(request, context.config);
     // A kept answer may go to anybody.
-    const hidePaths = route.isKept !== true && hasToken(request, context.config) ? forOwner : forAnybody;
+    const hidePaths = route.isKept !== true && isOwner ? forOwner : forAnybody;
     response.locals.hidePaths = hidePaths;
     const input = readInput(route, request);
     const ask = async (signal: AbortSignal) => {
-      const work = () => route.handle(input, { ...context, signal });
+      const work = () => route.handle(input, { ...context, signal, isOwner });
       const reply = await (gate === undefined ? work() : gate.run(work, signal));
       return reply instanceof EventsReply ? reply : toText(reply, hidePaths);
     };
     const signal = requestSignal(response, timeLimitMs);
-    const reply = await (route.isKept === true ? kept.get(request.url, ask, signal) : ask(signal));
+    // A list may be a collection, which changes while the graph does not.
+    const isKept = route.isKept === true && !('list' in request.query || 'notIn' in request.query);
+    const reply = await (isKept ? kept.get(request.url, ask, signal) : ask(signal));
     if (reply instanceof EventsReply) return sendEvents(reply, request, response, hidePaths);
     // Answers change with the graph, so browsers revalidate them; mostly they get a 304.
     response.set('Cache-Control', 'no-cache');

@@ -12,6 +12,7 @@ import { questionRoutes } from './questions.ts';
 import { readRoutes } from './read.ts';
 import { readingOrderRoute } from './reading-order.ts';
 import { reviewRoutes } from './review.ts';
+import { savedRoutes } from './saved.ts';
 import { serviceRoutes } from './service.ts';
 import { whyMergedRoute } from './why-merged.ts';
 import { workspaceRoutes } from './workspaces.ts';
@@ -28,6 +29,7 @@ export const allRoutes: readonly AnyRoute[] = [
   ...paperRoutes,
   ...questionRoutes,
   ...readRoutes,
+  ...savedRoutes,
   whyMergedRoute,
   // Last of the papers: its id may contain slashes.
   paperRoute,

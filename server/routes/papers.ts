@@ -4,6 +4,7 @@ import { neighbourPage, paperDetails, paperPage } from '../../graph/answers/pape
 import type { NeighboursQuery } from '../../graph/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { noQuery, pageQuery, paperParams, searchQuery } from '../schemas/parameters.ts';
+import { noteOf } from './saved.ts';
 
 export const paperRoutes: readonly AnyRoute[] = [
   route({
@@ -49,7 +50,11 @@ export const paperRoute: AnyRoute = route({
   params: paperParams,
   query: noQuery,
   response: paperDetails,
-  handle: ({ params }, { engine }) => engine.paper(params.id),
+  handle: async ({ params }, { engine, library, isOwner }) => {
+    const paper = await engine.paper(params.id);
+    const note = isOwner ? noteOf(library, [paper.id, ...paper.aliases]) : '';
+    return note === '' ? paper : { ...paper, note };
+  },
 });
 
 function paging({ cursor, ...query }: z.output<typeof pageQuery>): NeighboursQuery {

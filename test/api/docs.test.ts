@@ -31,6 +31,8 @@ describe('the reference of routes', () => {
     const bodies: Readonly<Record<string, object>> = {
       'POST /api/papers/{id}/expand': { citations: 20 },
       'POST /api/ask': { question: { ask: 'descendants', of: paxos } },
+      'PATCH /api/collections/{name}': { add: [parliament] },
+      'PUT /api/notes/{id}': { text: 'Read section 2 first.' },
       'POST /api/workspaces': { name: 'crispr' },
       'POST /api/workspaces/{workspace}/rename': { name: 'gene-editing' },
       'POST /api/lists': { name: 'list', text: '- [Paxos](https://example.org/)' },
@@ -38,8 +40,8 @@ describe('the reference of routes', () => {
     };
     for (const { route, example } of rows) {
       const address = example.replace('job-1', job.id);
-      const method = route.split(' ')[0]!.toLowerCase() as 'get' | 'post' | 'put' | 'delete';
-      const body = method === 'post' ? (bodies[route] ?? { ids: [parliament] }) : undefined;
+      const method = route.split(' ')[0]!.toLowerCase() as 'get' | 'post' | 'put' | 'patch' | 'delete';
+      const body = bodies[route] ?? (method === 'post' ? { ids: [parliament] } : undefined);
       const asked = request(app)[method](address).send(body);
       expect([route, (await asked).status]).toEqual([route, 200]);
     }

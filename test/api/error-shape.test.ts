@@ -55,7 +55,7 @@ describe.each(named(allRoutes))('%s', (_, each) => {
   });
 
   it('refuses another method and names those that work', async () => {
-    const response = await request(app).patch(addressOf(each));
+    const response = await request(app).purge(addressOf(each));
     expectProblem(response, 'method-not-allowed');
     expect(response.headers.allow?.split(', ')).toContain(each.method.toUpperCase());
   });
@@ -65,7 +65,8 @@ describe.each(named(allRoutes.filter(({ path }) => path.includes('{'))))('%s', (
   it('says that there is no such thing', async () => {
     const path = each.path.replace('{id}', 'doi:10.1%2Fnone').replace(/\{(list|workspace)\}/, 'none');
     // Bodies are checked before anything is looked up.
-    const body = [{ same: ['a', 'b'] }, { name: 'a' }, {}].find((one) => each.body?.safeParse(one).success);
+    const bodies = [{ same: ['a', 'b'] }, { add: ['a'] }, { name: 'a' }, { text: 'a' }, {}];
+    const body = bodies.find((one) => each.body?.safeParse(one).success);
     expectProblem(await request(app)[each.method](path).send(body), 'not-found');
   });
 
@@ -76,12 +77,16 @@ describe.each(named(allRoutes.filter(({ path }) => path.includes('{'))))('%s', (
 
 describe.each(named(allRoutes.filter(({ body }) => body !== undefined)))('%s', (_, each) => {
   it('refuses bodies that are no JSON, no object, empty, of another type, or too large', async () => {
-    const post = (type: string, body: string) => request(app).post(each.path).set('Content-Type', type).send(body);
+    const path = each.method === 'post' ? each.path : each.example;
+    const post = (type: string, body: string) => request(app)[each.method](path).set('Content-Type', type).send(body);
     const tooLong = 'x'.repeat((each.longestBody ?? 1_000_000) + 1);
     expectProblem(await post('application/json', '{"ids": ['), 'bad-input');
     expectProblem(await post('application/json', '["a"]'), 'bad-input');
     // Where every field is optional, an empty body is valid and the request gets as far as its unknown id.
-    expectProblem(await post('application/json', ''), each.body.safeParse({}).success ? 'not-found' : 'bad-input');
+    const empty = await post('application/json', '');
+    if (!each.body.safeParse({}).success) expectProblem(empty, 'bad-input');
+    else if (each.method === 'post') expectProblem(empty, 'not-found');
+    else expect(empty.status).toBe(200);
     expectProblem(await post('application/json', '{"ids": []}'), 'bad-input');
     expectProblem(await post('application/json', '{"ids": "a"}'), 'bad-input');
     expectProblem(await post('application/json', '{"ids": ["a"], "nonsense": 1}'), 'bad-input');

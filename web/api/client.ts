@@ -156,7 +156,8 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
   return {
     graph,
     stats: (signal) => get('/api/stats', [], signal),
-    lists: async (signal) => (await get<Page<ListSummary>>('/api/lists', [], signal)).items,
+    lists: async (signal) =>
+      (await get<Page<ListSummary>>('/api/lists', [], signal)).items.filter(({ id }) => !id.startsWith('saved:')),
     list: (id, signal) => get(`/api/lists/${encodeURIComponent(id)}`, [], signal),
     demoLists: async (signal) => (await get<{ lists: string[] }>('/api/demo', [], signal)).lists,
     compareLists: (of, and, signal) =>

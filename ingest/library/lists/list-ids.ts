@@ -44,7 +44,7 @@ function candidates(list: NamedList): string[] {
 }
 
 /** "Awesome Consensus" → `awesome-consensus`, "C++" → `c-plus-plus`. A long text keeps its difference from others in a hash. */
-function slug(text: string): string {
+export function slug(text: string): string {
   const words = fold(text.replaceAll('+', ' plus ').replaceAll('#', ' sharp ')).replaceAll(' ', '-');
   if (words.length <= longestSlug) return words;
   return `${words.slice(0, longestSlug - hashLetters - 1).replace(/-+$/, '')}-${hashOf(text)}`;

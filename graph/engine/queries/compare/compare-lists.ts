@@ -3,9 +3,10 @@ import type { ComparedLists } from '../../../answers/list.ts';
 import type { Paper } from '../../../answers/paper.ts';
 import { fold } from '../../../model/folding.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
+import type { LibraryView } from '../../library-view.ts';
 import { completenessOf } from '../../papers/completeness.ts';
 import { toPaper } from '../../papers/to-paper.ts';
-import { noSuchList } from '../lists.ts';
+import { listContents, noSuchList } from '../lists.ts';
 
 /** A list that the graph does not have. */
 export interface GivenList {
@@ -28,8 +29,12 @@ const leastCiting = 2;
 const mostCitations = 100_000;
 
 /** @throws StemmaError `not-found` */
-export async function compareLists(store: GraphStore, { lists, limit }: CompareListsQuery): Promise<ComparedLists> {
-  const [first, second] = [await listOf(store, lists[0]), await listOf(store, lists[1])];
+export async function compareLists(
+  store: GraphStore,
+  { lists, limit }: CompareListsQuery,
+  library?: LibraryView,
+): Promise<ComparedLists> {
+  const [first, second] = [await listOf(store, lists[0], library), await listOf(store, lists[1], library)];
   const inFirst = new Set(first.papers.map(({ id }) => id));
   const inSecond = new Set(second.papers.map(({ id }) => id));
   const both = await groundOf(store, inFirst, inSecond);
@@ -53,12 +58,12 @@ function summaryOf({ title, papers, open }: GivenList) {
   return { title, papers: papers.length, open };
 }
 
-async function listOf(store: GraphStore, list: string | GivenList): Promise<GivenList> {
+async function listOf(store: GraphStore, list: string | GivenList, library?: LibraryView): Promise<GivenList> {
   if (typeof list !== 'string') return list;
   const known = await store.lists();
   const alike = known.filter(({ title }) => fold(title) === fold(list));
   const id = known.some((one) => one.id === list) || alike.length !== 1 ? list : alike[0]!.id;
-  const contents = await store.list(id);
+  const contents = await listContents(store, id, library);
   if (contents === undefined) throw await noSuchList(store, list);
   const stored = await store.papers([...new Set(contents.entries.flatMap(({ papers }) => papers))]);
   return {

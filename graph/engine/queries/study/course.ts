@@ -43,7 +43,7 @@ export async function courseFor(
   const facts = await loaded.facts([]);
   const worthOf = (paper: number): number =>
     Math.log2(2 + renown(graph, facts, paper)) + (wishes.listed.has(paper) ? listedBonus : 0);
-  const course = { ...wishes, loaded, facts, worthOf };
+  const course = { ...wishes, known: new Set([...wishes.known, ...wishes.skipped]), loaded, facts, worthOf };
   const entries = await entriesCalled(store, name);
   const entryOf = await entriesByPaper(store, loaded, entries);
   const own = ownPapers(course, entryOf);

@@ -39,6 +39,7 @@ export interface PlanQuery {
   readonly known?: readonly string[];
   /** Papers that the plan must contain; of a topic, its most typical one. */
   readonly include?: readonly Subject[];
+  readonly skip?: readonly Subject[];
   /** Papers beyond those that a teacher would name. */
   readonly more?: number;
 }
@@ -137,10 +138,12 @@ export async function planFor(
 
 async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery): Promise<StudyWishes> {
   const known = await papersIfThere(store, query.known ?? []);
+  const skipped = await findPapers(store, query.skip?.map(typicalPaper) ?? []);
   return {
     topic: await subjectTopic(store, loaded, query.of),
     known: new Set(known.flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? [])),
     included: (await findPapers(store, query.include?.map(typicalPaper) ?? [])).map(({ id }) => numberOf(loaded, id)),
+    skipped: new Set(skipped.flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? [])),
     listed: await listedPapers(store, loaded),
     time: timeOf(query),
     more: query.more ?? 0,
@@ -151,7 +154,7 @@ async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery
 function syllabusFor(
   graph: CitationGraph,
   facts: PaperFacts,
-  { topic, known, included, listed, time, more }: StudyWishes,
+  { topic, known, included, skipped, listed, time, more }: StudyWishes,
   systems: readonly System[],
 ): Syllabus {
   const goal = onlyPaper(topic);
@@ -162,8 +165,8 @@ function syllabusFor(
   const limit = goal === null ? papersOfTopic[topic.isCurated ? 'curated' : 'other'] : papersBeforeGoal;
   // An export lists all its records, which says nothing for any of them.
   const preferred = 2 * listed.size < recordedPapers(graph).length ? { listed } : {};
-  const choice = chooseWith(choose, { limit, known, systemsOn, ...preferred }, more);
-  const named = included.filter((paper) => paper !== goal);
+  const choice = chooseWith(choose, { limit, known, systemsOn, ...preferred }, more, skipped);
+  const named = included.filter((paper) => paper !== goal && !skipped.has(paper));
   const optional = choice.filter(({ paper }) => !named.includes(paper));
   const fitting = affordable(optional, goal === null ? named : [...named, goal], time, (paper) =>
     studyHours(facts, paper),
@@ -186,17 +189,20 @@ function withWeek(material: Material, weeks: readonly (readonly Item[])[]): Mate
   return weeks.length === 0 ? material : { ...material, week: 1 + weeks.findIndex((week) => week.includes(material)) };
 }
 
-/** What was chosen without `more` stays, so that a plan only grows. */
+/** What was chosen without `more` stays, so that a plan only grows. The next best paper replaces a skipped one. */
 function chooseWith(
   choose: (options: TopicOptions) => StudyPaper[],
   options: TopicOptions,
   more: number,
+  skipped: ReadonlySet<number>,
 ): StudyPaper[] {
   const usual = choose(options);
-  if (more === 0) return usual;
-  const has = new Set(usual.map(({ paper }) => paper));
-  const wider = choose({ ...options, limit: options.limit + more, isGenerous: true });
-  return [...usual, ...wider.filter(({ paper }) => !has.has(paper)).slice(0, more)];
+  const kept = usual.filter(({ paper }) => !skipped.has(paper));
+  const wanted = more + usual.length - kept.length;
+  if (wanted === 0) return usual;
+  const has = new Set([...usual.map(({ paper }) => paper), ...skipped]);
+  const wider = choose({ ...options, limit: options.limit + more + skipped.size, isGenerous: true });
+  return [...kept, ...wider.filter(({ paper }) => !has.has(paper)).slice(0, wanted)];
 }
 
 function timeOf({ weeks, hours }: PlanQuery): StudyTime {

@@ -26,6 +26,8 @@ export interface StudyWishes {
   readonly known: ReadonlySet<number>;
   /** Planned whatever time they take. */
   readonly included: readonly number[];
+  /** Left out; unlike known papers, they say nothing about what else the reader needs. */
+  readonly skipped: ReadonlySet<number>;
   readonly listed: ReadonlySet<number>;
   readonly time: StudyTime;
   readonly more: number;
