@@ -66,6 +66,7 @@ export {
   type Scheme,
   toKey,
 } from './model/identifiers.ts';
+export { surname } from './model/name-parts.ts';
 export type {
   Alias,
   Author,
@@ -77,7 +78,7 @@ export type {
   ReferencesStatus,
   StoredPaper,
 } from './model/paper.ts';
-export { describePaper, labelOf, labelsOf, surname } from './model/paper-label.ts';
+export { describePaper, labelOf, labelsOf } from './model/paper-label.ts';
 export {
   type EntryKind,
   type EntryLink,

@@ -3,8 +3,8 @@
  * stand in is what the two dialects differ in.
  */
 import type { PaperType, StoredPaper } from '../index.ts';
+import { type CslName, others } from '../model/name-parts.ts';
 import { TakenKeys } from '../names/citation-keys.ts';
-import { type CslName, others } from '../names/name-parts.ts';
 import { type CslItem, publishedWhole, toCsl } from './csl.ts';
 import { plainLine, toLatex, withRareAccents } from './latex.ts';
 import { toLatexTitle } from './latex-title.ts';

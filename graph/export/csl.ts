@@ -1,8 +1,8 @@
 /** A stored paper as a CSL item (citation style language, data schema 1.0.2): what reference managers and pandoc read. */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { cslFields } from '../model/further-fields.ts';
+import { type CslName, hasUnnamed, others, toCslNames, toEditor } from '../model/name-parts.ts';
 import type { Author } from '../model/paper.ts';
-import { type CslName, hasUnnamed, others, toCslNames, toEditor } from '../names/name-parts.ts';
 import { plainLine } from './latex.ts';
 
 export interface CslItem {

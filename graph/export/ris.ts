@@ -1,7 +1,7 @@
 /** RIS, which EndNote, Mendeley and most libraries' catalogues read: one tag a line, names with the family name first. */
 import type { PaperType, StoredPaper } from '../index.ts';
 import { keywordsIn, risFields } from '../model/further-fields.ts';
-import { type CslName, parseName } from '../names/name-parts.ts';
+import { type CslName, parseName } from '../model/name-parts.ts';
 import { type CslItem, furtherOf } from './csl.ts';
 import { plainLine } from './latex.ts';
 

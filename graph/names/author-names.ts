@@ -4,7 +4,7 @@
  */
 import { distance } from 'fastest-levenshtein';
 import { fold } from '../model/folding.ts';
-import { surname } from '../model/paper-label.ts';
+import { releasedSurname } from '../model/name-parts.ts';
 
 /** Surnames that so many people have that an initial tells nobody. */
 const common = new Set(
@@ -50,7 +50,7 @@ export interface NameParts {
 
 export function partsOf(name: string): NameParts {
   if (organization.test(name)) return { family: fold(name), given: [], isCommon: false };
-  const family = surname(name);
+  const family = releasedSurname(name);
   const rest = name.replace(family, ' ').replace(/\([^)]*\)|\b(?:jr|sr|ii|iii|iv|phd)\b/gi, ' ');
   // "BW Lampson": capitals without a full stop are initials.
   const spaced = rest.replace(/(?<!\p{L})\p{Lu}{2,3}(?!\p{L})/gu, (initials) => [...initials].join(' '));

@@ -2,9 +2,10 @@
  * Who wrote what. Names that can only be one person's are joined; a name that could be several people's ("J. Hellerstein") is given
  * to the one who wrote with the same people. The same for the same papers in any order.
  */
+
+import { withoutOthers } from '../model/name-parts.ts';
 import type { StoredPaper } from '../model/paper.ts';
 import { authorKey, couldBeOne, isPerson, isTelling, type NameParts, oddityOf, partsOf } from './author-names.ts';
-import { withoutOthers } from './name-parts.ts';
 
 /** One name on one paper. */
 export interface Authorship {

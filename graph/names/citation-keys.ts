@@ -1,8 +1,8 @@
 /** How a citation key `surnameYEARword` is made: `lamport1998part`. The library assigns each key once and stores it. */
 import { createRequire } from 'node:module';
 import { fold, isAscii } from '../model/folding.ts';
+import { type CslName, toCslNames } from '../model/name-parts.ts';
 import type { StoredPaper } from '../model/paper.ts';
-import { type CslName, toCslNames } from './name-parts.ts';
 
 const stopWords = new Set('a an the on of in for to and at by from with is are or as'.split(' '));
 /** Scripts without spaces would otherwise put a whole title into the key. */

@@ -1,6 +1,7 @@
 /** How a work is shown that only a citation index names: "Efford M, 2004, OIKOS, V106, P598" as "Efford 2004, Oikos 106". */
+
+import { toCslNames, withParticle } from '../../graph/model/name-parts.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
-import { toCslNames, withParticle } from '../../graph/names/name-parts.ts';
 import { abbreviationInNormalCase, isInCapitals, titleInNormalCase } from '../../graph/names/normal-case.ts';
 import type { Form } from './forms.ts';
 import { maxLength } from './source-kind.ts';

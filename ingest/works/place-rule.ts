@@ -7,7 +7,7 @@
 
 import { fold } from '../../graph/model/folding.ts';
 import { memoize } from '../../graph/model/memoize.ts';
-import { toCslNames } from '../../graph/names/name-parts.ts';
+import { toCslNames } from '../../graph/model/name-parts.ts';
 import { isEmptyWord } from '../titles.ts';
 import type { CitedPlace } from './cited-place.ts';
 import type { Form } from './forms.ts';

@@ -1,6 +1,6 @@
 /** Records that share a DOI or a title and are different works all the same, because their other fields conflict. */
 import { fold } from '../../graph/model/folding.ts';
-import { toCslNames } from '../../graph/names/name-parts.ts';
+import { toCslNames } from '../../graph/model/name-parts.ts';
 import { listSource, type SourceRecord } from '../evidence.ts';
 import type { Form } from './forms.ts';
 import { abbreviates } from './locator.ts';

@@ -6,7 +6,7 @@
 import { distance } from 'fastest-levenshtein';
 import { foldLetters } from '../../graph/model/folding.ts';
 import { memoize } from '../../graph/model/memoize.ts';
-import { plainSurname } from '../../graph/model/plain-name.ts';
+import { plainSurname } from '../../graph/model/name-parts.ts';
 import { withoutMarkup } from '../titles.ts';
 
 /** Surnames of an author list, folded, in its order, without repeats. */

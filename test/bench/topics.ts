@@ -3,7 +3,7 @@
  * The source is the graph around the surveys, searched by BM25 over its titles; no survey is in it. Needs `STEMMA_CORPUS`.
  */
 import { join } from 'node:path';
-import { distinctWords } from '../../graph/lineage/facts/title-words.ts';
+import { distinctWords } from '../../graph/model/words.ts';
 import type { SourceRecord } from '../../ingest/evidence.ts';
 import { FoundWorks } from '../../ingest/pipeline/online/found-works.ts';
 import { Stages } from '../../ingest/pipeline/online/stages.ts';

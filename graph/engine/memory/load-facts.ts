@@ -8,9 +8,10 @@ import { type TitleWords, titleWords, type WordIndex, wordIndex } from '../../li
 import { type PaperTexts, PaperTextsCollector } from '../../lineage/topics/paper-texts.ts';
 import type { Citation } from '../../model/citation.ts';
 import { fold } from '../../model/folding.ts';
+import { surname } from '../../model/name-parts.ts';
 import { pageCount } from '../../model/page-count.ts';
 import type { Author, PaperType, StoredPaper } from '../../model/paper.ts';
-import { plainNamesOf, surname } from '../../model/paper-label.ts';
+import { plainNamesOf } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { nameHash } from './name-hash.ts';
 import { type PaperNames, PaperNamesCollector } from './paper-names.ts';

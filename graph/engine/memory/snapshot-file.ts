@@ -20,7 +20,7 @@ export interface SnapshotFile {
 }
 
 /** Raise this with each change to the shape of `HeldGraph`, or to how its words, names and hashes are made. */
-const format = 21;
+const format = 22;
 /** Temporary files older than this were left by a killed process. */
 const abandonedMs = 3_600_000;
 

@@ -1,6 +1,6 @@
 /** Who is called so: authors by surname, or by given name and surname, with all their papers of the graph. */
 import { fold, searchWords } from '../../model/folding.ts';
-import { surname } from '../../model/paper-label.ts';
+import { surname } from '../../model/name-parts.ts';
 import { partsOf } from '../../names/author-names.ts';
 import { type Author, authorshipsOf, authorsOf } from '../../names/authors.ts';
 import { isMisspelt } from '../../questions/spelling.ts';

@@ -3,7 +3,7 @@
  * A reference often has one author and no title, so the papers that cite the work say what it is about.
  */
 import { fold, searchWords } from '../../model/folding.ts';
-import { surname } from '../../model/paper-label.ts';
+import { surname } from '../../model/name-parts.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 import { contentWords } from './match-paper.ts';
 import { nameWeights } from './named-things.ts';
@@ -91,7 +91,7 @@ function isCitedAs({ authors }: CountedPaper, surnames: readonly string[]): bool
 }
 
 function surnamesOf(authors: CountedPaper['authors']): string[] {
-  return authors.map(({ name }) => fold(surname(name)).split(' ').at(-1)!);
+  return authors.map((author) => fold(surname(author)).split(' ').at(-1)!);
 }
 
 function hasInTitle({ title, titleStatus }: CountedPaper, about: string): boolean {

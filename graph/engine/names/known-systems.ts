@@ -1,7 +1,8 @@
 /** The systems that come with Stemma, their papers under the ids that they have in this graph. */
 
-import { distinctWords, papersWithWords, type WordIndex } from '../../lineage/facts/title-words.ts';
+import { papersWithWords, type WordIndex } from '../../lineage/facts/title-words.ts';
 import type { System } from '../../model/system.ts';
+import { distinctWords } from '../../model/words.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { nextTurn } from '../memory/next-turn.ts';
 import { paperTitled } from './search.ts';

@@ -1,6 +1,6 @@
 /** Whether some words mean a paper: its title, its authors and year, or enough of its title to tell it from others. */
 import { fold } from '../../model/folding.ts';
-import { surname } from '../../model/paper-label.ts';
+import { surname } from '../../model/name-parts.ts';
 import type { CountedPaper } from '../../store/graph-store.ts';
 
 export type PaperMatch = 'title' | 'authors-and-year' | 'title-words';
@@ -16,7 +16,7 @@ export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | nu
   const titles = paper.title.endsWith(')') ? [title, fold(paper.title.replace(/\s*\([^()]*\)$/, ''))] : [title];
   if (titles.some((one) => withoutArticle(one) === withoutArticle(folded))) return 'title';
   const words = contentWords(folded);
-  const surnames = paper.authors.flatMap(({ name }) => fold(surname(name)).split(' '));
+  const surnames = paper.authors.flatMap((author) => fold(surname(author)).split(' '));
   const people = words.filter((word) => surnames.includes(word));
   const others = words.filter((word) => !people.includes(word) && word !== String(paper.year));
   const hasYear = paper.year !== null && words.includes(String(paper.year));

@@ -2,7 +2,8 @@
 import type { Subject } from '../../answers/study.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
-import { plainNamesOf, surname } from '../../model/paper-label.ts';
+import { releasedSurname, surname } from '../../model/name-parts.ts';
+import { plainNamesOf } from '../../model/paper-label.ts';
 import type { Meaning } from '../../questions/names.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
 import { contentWords, looksLikeTitle } from './match-paper.ts';
@@ -124,8 +125,10 @@ export class PaperMeanings {
   /** "Lee 2011", with a letter if there are several. */
   async #bylineOf({ id, authors: [author], year }: CountedPaper): Promise<string | undefined> {
     if (author === undefined || year === null) return undefined;
-    for (const letter of ['', 'a', 'b', 'c']) {
-      const byline = `${surname(author.name)} ${year}${letter}`;
+    const names = new Set([surname(author), releasedSurname(author.name)]);
+    for (const byline of [...names].flatMap((name) =>
+      ['', 'a', 'b', 'c'].map((letter) => `${name} ${year}${letter}`),
+    )) {
       if ((await this.#index.labelled(byline))?.id === id) return byline;
     }
     return undefined;

@@ -1,6 +1,6 @@
 /** Ranks the papers that a search found by how well a typed name fits them. Of namesakes, the most cited comes first. */
 import { fold } from '../../model/folding.ts';
-import { surname } from '../../model/paper-label.ts';
+import { surname } from '../../model/name-parts.ts';
 import type { CountedPaper } from '../../store/graph-store.ts';
 import { isMainTitle, matchPaper } from './match-paper.ts';
 import { nameWeights } from './named-things.ts';
@@ -59,7 +59,7 @@ export function ranked(papers: readonly CountedPaper[], weight: number, isExact:
 }
 
 function firstSurname({ authors }: CountedPaper): string {
-  return fold(surname(authors[0]?.name ?? ''));
+  return fold(surname(authors[0] ?? ''));
 }
 
 export function isLikely(citations: number, most: number): boolean {

@@ -1,11 +1,10 @@
 /** Decides whether some words are a topic of this graph, though nobody gave that name to one. */
 import type { Subject } from '../../answers/study.ts';
-import { grammarWords } from '../../lineage/facts/cluster-stop-words.ts';
 import { mostOfTopic } from '../../lineage/similarity/carried-topic.ts';
-import { topicWords } from '../../lineage/topics/terms.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { keywordsIn } from '../../model/further-fields.ts';
 import { groupBy } from '../../model/group-by.ts';
+import { grammarWords, topicWords } from '../../model/words.ts';
 import type { Meaning } from '../../questions/names.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { nameWeights } from './named-things.ts';

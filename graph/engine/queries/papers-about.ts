@@ -1,10 +1,10 @@
 /** Narrows a tree or a lineage by words: which of its papers are about them, and which systems. */
 import type { Lineage, LineageQuery } from '../../answers/lineage.ts';
 import { findName, papersOfName } from '../../lineage/facts/name-index.ts';
-import { distinctWords } from '../../lineage/facts/title-words.ts';
 import type { Traversal } from '../../lineage/paths/traversal.ts';
 import { papersWithAllWords } from '../../lineage/topics/match-words.ts';
 import type { System } from '../../model/system.ts';
+import { distinctWords } from '../../model/words.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
 import { AuthorNames } from '../names/author-names.ts';

@@ -1,9 +1,11 @@
 /** Measures how well phrases fit some papers, by their titles, keywords and abstracts and by those of the papers that cite them. */
+
+import { topicWords } from '../../model/words.ts';
 import { type CitationGraph, citersOf, isStub } from '../arrays/citation-graph.ts';
 import { positionsOf } from '../topics/find-terms.ts';
 import { recordCount } from '../topics/match-words.ts';
 import type { PaperTexts } from '../topics/paper-texts.ts';
-import { termOf, topicWords } from '../topics/terms.ts';
+import { termOf } from '../topics/terms.ts';
 import type { PhraseFits } from './group-phrases.ts';
 
 /** A paper of a group, and what it counts there. */

@@ -1,6 +1,5 @@
 /** Cuts titles and keywords into the runs of words that may name a subject. */
-import { stopWords } from '../facts/cluster-stop-words.ts';
-import { stem } from '../facts/title-words.ts';
+import { singular, stem, stopWords, topicWords } from '../../model/words.ts';
 
 export interface Phrase {
   /** In lower case, except for acronyms. */
@@ -17,10 +16,9 @@ const vagueWords = new Set(
   `analysis application approximation assessment association change class data design development distance effect equation estimate
   estimation evidence example existence factor field framework function functional future general high impact implication influence large level
   method model modeling modelling multiple number pattern performance problem process property result role scale science solution
-  space structure support system theorem theory time tool trend type variation volume year`
-    .split(/\s+/)
-    .map(stem),
+  space structure support system theorem theory time tool trend type variation volume year`.split(/\s+/),
 );
+const vagueStems = new Set([...vagueWords].map(stem));
 /** A phrase does not cross these words: prepositions, the verbs with which titles report findings, and other languages' grammar. */
 const joiningWords = new Set(
   `across affect affects along among applied around associated assessing based behind beyond comparing despite developing different during
@@ -57,19 +55,11 @@ export function phrasesOf(text: string): Phrase[] {
 
 /** The stems of a phrase's words: the same for plural and singular, with and without hyphens and accents. */
 export function stemsOf(phrase: string): string[] {
-  const lower = phrase.toLowerCase();
-  const plain = /^[ -~]*$/.test(lower) ? lower : lower.normalize('NFD').replace(/(?<=[a-z])\p{M}/gu, '');
-  return plain.split(/[ -]+/).flatMap((word) =>
-    word === '' || word === 'of'
-      ? []
-      : stem(word)
-          .replace(/isation$/, 'ization')
-          .replace(/^modell?ing$/, 'model'),
-  );
+  return topicWords(phrase).map(stem);
 }
 
 export function isVague(stemmed: string): boolean {
-  return vagueWords.has(stemmed);
+  return vagueStems.has(stemmed);
 }
 
 function lowerExceptAcronyms(text: string): string {
@@ -78,7 +68,7 @@ function lowerExceptAcronyms(text: string): string {
 }
 
 function isContentWord(word: string): boolean {
-  if (vagueWords.has(stem(word))) return true;
+  if (vagueWords.has(singular(word))) return true;
   if (/^(?:\p{Lu}{2}|\dD)$/u.test(word)) return !/^I[IV]$/.test(word) && !stopWords.has(word.toLowerCase());
   return word.length > 2 && !stopWords.has(word.toLowerCase()) && !joiningWords.has(word) && !/^\d|-$/.test(word);
 }

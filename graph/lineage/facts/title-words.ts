@@ -1,14 +1,13 @@
 /**
- * The words of titles as arrays, so that papers can be compared by what they are called and found by words. A word is folded
- * and without the commonest endings ("clocks" and "clock" are one); words that say nothing of a subject are left out.
+ * The words of titles as arrays, so that papers can be compared by what they are called and found by words. Words are stems,
+ * without stop words.
  */
-import { searchWords } from '../../model/folding.ts';
+import { distinctWords } from '../../model/words.ts';
 import { type CompressedRows, identity, rowHolds, transpose } from '../arrays/compressed-rows.ts';
 import { growingUint32 } from '../arrays/growing-arrays.ts';
 import { changedRows, joinedRows, type Renumbering } from '../arrays/renumbering.ts';
 import type { Steps } from '../arrays/steps.ts';
 import { StringTable, stringList } from '../arrays/string-table.ts';
-import { stopWords } from './cluster-stop-words.ts';
 
 export interface Vocabulary {
   /** Numbered in the order in which they first occur. */
@@ -201,18 +200,4 @@ export function papersWithWords(index: WordIndex, text: string): Uint32Array {
   const second = known[1] ?? known[0]!;
   const hasAll = (paper: number) => known.every((word) => titleHas(index.ofTitle, paper, word));
   return papersWith(known[0]!).filter((paper) => rowHolds(index.papersOf, second, paper) && hasAll(paper));
-}
-
-export function distinctWords(text: string): string[] {
-  const words = searchWords(text).filter((word) => !stopWords.has(word));
-  return [...new Set(words.map(stem))];
-}
-
-/** Takes the endings of plurals and of the commonest forms of verbs away. */
-export function stem(word: string): string {
-  if (word.length < 4 || /\d/.test(word)) return word;
-  if (word.endsWith('ies')) return `${word.slice(0, -3)}y`;
-  if (/(?:ss|x|ch|sh|z)es$/.test(word)) return word.slice(0, -2);
-  if (/[^su]s$/.test(word)) return word.slice(0, -1);
-  return word;
 }

@@ -4,11 +4,12 @@
  * Source: BM25F (Robertson and Zaragoza, "The Probabilistic Relevance Framework", 2009), with pairs of neighbouring words as further
  * terms (Metzler and Croft, "A Markov Random Field Model for Term Dependencies", 2005).
  */
+
+import { topicWords } from '../../model/words.ts';
 import { type CitationGraph, isStub, referencesOf } from '../arrays/citation-graph.ts';
 import { type PaperWeight, type WeightSums, withSums } from '../arrays/weighted-papers.ts';
 import { type FoundTerms, findTerms, type Postings } from './find-terms.ts';
 import type { PaperTexts } from './paper-texts.ts';
-import { topicWords } from './terms.ts';
 
 export interface WordMatch {
   readonly words: readonly string[];

@@ -2,9 +2,11 @@
  * What each paper says of itself, as a row of terms in reading order: title, keywords, abstract. There are no postings. One pass over
  * the rows finds words and phrases alike, and a change of the graph only copies rows.
  */
+
+import { topicWords } from '../../model/words.ts';
 import type { CompressedRows } from '../arrays/compressed-rows.ts';
 import { growingUint32 } from '../arrays/growing-arrays.ts';
-import { termOf, topicWords } from './terms.ts';
+import { termOf } from './terms.ts';
 
 export interface PaperTexts {
   /** A 0 separates the title, each keyword and the abstract, so that no phrase spans two of them. */

@@ -4,10 +4,10 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { int, type Record as Row } from 'neo4j-driver';
+import { withoutOthers } from '../../model/name-parts.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import { authorKey, partsOf } from '../../names/author-names.ts';
 import { type Author, type Authorship, authorshipsOf, authorsOf } from '../../names/authors.ts';
-import { withoutOthers } from '../../names/name-parts.ts';
 import type { Asking } from './connection.ts';
 import { number, type Properties, text, texts } from './properties.ts';
 import { chunks, type Writing } from './writing.ts';

@@ -3,9 +3,9 @@
  * printed the base key for a paper by itself, and added `a`, `b`, `c` by id where papers of one export shared it.
  */
 import { groupBy } from '../../../graph/model/group-by.ts';
+import { parseNames } from '../../../graph/model/name-parts.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { keyFromParts, TakenKeys } from '../../../graph/names/citation-keys.ts';
-import { parseNames } from '../../../graph/names/name-parts.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { parsedBodies } from '../../../graph/sqlite/documents.ts';
 import { ChangeNotes } from '../change-notes.ts';

@@ -5,7 +5,8 @@
 
 import type { Finding } from '../../../graph/model/finding.ts';
 import { fold } from '../../../graph/model/folding.ts';
-import { describePaper, surname } from '../../../graph/model/paper-label.ts';
+import { surname } from '../../../graph/model/name-parts.ts';
+import { describePaper } from '../../../graph/model/paper-label.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';

@@ -1,9 +1,10 @@
 /** Lines whose identifier leads to a paper with quite another title than the line gives. */
-import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
+
 import type { Finding } from '../../../graph/model/finding.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
+import { distinctWords } from '../../../graph/model/words.ts';
 import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';

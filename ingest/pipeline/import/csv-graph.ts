@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { pipeline, Readable } from 'node:stream';
 import { StemmaError } from '../../../graph/model/errors.ts';
-import { others, toAuthor } from '../../../graph/names/name-parts.ts';
+import { others, toAuthor } from '../../../graph/model/name-parts.ts';
 import { decodeStream } from '../../read/entry/encoding.ts';
 import { readPeople } from '../../read/entry/people.ts';
 import { foldHeader } from '../../read/records/fields.ts';

@@ -2,9 +2,10 @@
  * Compares an aggregator's records with the registries of their identifiers. OpenAlex has other papers' titles on some famous
  * works, and files others under the DOI and date of a repost. Such a record keeps its id, because citations lead to it.
  */
-import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
+
 import type { Scheme } from '../../../graph/model/identifiers.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
+import { distinctWords } from '../../../graph/model/words.ts';
 import { authorNames, recordKeys, type SourceRecord } from '../../evidence.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { compareAuthors, toSurnames } from '../../works/surnames.ts';

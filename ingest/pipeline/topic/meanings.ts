@@ -1,8 +1,8 @@
 /** Tells whether the hits of a topic fall into groups that hardly cite the same works, and names the groups. */
 import { groupPhrases } from '../../../graph/lineage/clusters/group-phrases.ts';
 import { phrasesOf } from '../../../graph/lineage/clusters/text-phrases.ts';
-import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
 import type { TopicMeaning } from '../../../graph/model/topic.ts';
+import { distinctWords } from '../../../graph/model/words.ts';
 import { type Hit, keysOf } from './search-topic.ts';
 
 /** Groups are joined while the links between them are this dense, relative to the links within the looser one. */

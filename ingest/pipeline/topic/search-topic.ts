@@ -1,6 +1,7 @@
 /** Finds the papers that speak of a topic, with their reference lists, at the first source that answers. */
-import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
+
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
+import { distinctWords } from '../../../graph/model/words.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { TopicQuery } from '../../sources/topic-query.ts';

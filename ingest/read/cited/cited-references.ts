@@ -1,6 +1,6 @@
 /** The reference list of a record in a database export. Its layout is told from its text, whatever the file's format. */
 import { memoize } from '../../../graph/model/memoize.ts';
-import { toAuthor } from '../../../graph/names/name-parts.ts';
+import { toAuthor } from '../../../graph/model/name-parts.ts';
 import { readCitation } from '../citation/read-citation.ts';
 import { readPeople } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';

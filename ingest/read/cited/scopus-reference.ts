@@ -6,7 +6,7 @@
  *
  * The newest exports also put semicolons between the authors, as between the references.
  */
-import { isUnnamed, toAuthor } from '../../../graph/names/name-parts.ts';
+import { isUnnamed, toAuthor } from '../../../graph/model/name-parts.ts';
 import { readPerson } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';
 import { identifierIn } from './wos-reference.ts';

@@ -1,8 +1,8 @@
 /** Web of Science's cited references, which have no title: "Ahuja G, 2000, ADMIN SCI QUART, V45, P425, DOI 10.2307/2667105". */
 import { type Identifiers, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import { memoize } from '../../../graph/model/memoize.ts';
+import { type CslName, toAuthor } from '../../../graph/model/name-parts.ts';
 import type { Author } from '../../../graph/model/paper.ts';
-import { type CslName, toAuthor } from '../../../graph/names/name-parts.ts';
 import { readPerson, withoutCapitals } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';
 

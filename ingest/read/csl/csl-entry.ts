@@ -5,9 +5,9 @@
 
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
+import { editorName } from '../../../graph/model/name-parts.ts';
 import { type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
-import { editorName } from '../../../graph/names/name-parts.ts';
 import type { BibliographicDetails, BibliographicEntry } from '../entry/bibliographic-item.ts';
 import { entryKind } from '../entry/entry-kind.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';

@@ -1,6 +1,7 @@
 /** The people of a CSL item, each with the parts of the name that the file states. */
+
+import { guessName, isUnnamed, toAuthor, withParticle } from '../../../graph/model/name-parts.ts';
 import type { Author } from '../../../graph/model/paper.ts';
-import { guessName, isUnnamed, toAuthor, withParticle } from '../../../graph/names/name-parts.ts';
 import { plainText } from './bibtex-latex.ts';
 import type { CslLike } from './citation-js.ts';
 

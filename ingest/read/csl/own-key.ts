@@ -1,6 +1,6 @@
 /** Tells the key by which a user cites an entry from the ids that programs give to entries. */
 import { fold } from '../../../graph/model/folding.ts';
-import { surname } from '../../../graph/model/paper-label.ts';
+import { surname } from '../../../graph/model/name-parts.ts';
 import type { CslLike } from './citation-js.ts';
 
 /** A line of Zotero's field "Extra", which CSL-JSON has as the note. */
@@ -10,6 +10,7 @@ export const pinnedKey = /^[ \t]*(?:citation[ -]key|bibtex):[ \t]*(\S+)[ \t]*$/i
 export function ownKey(item: CslLike, id = '', firstAuthor = ''): string | undefined {
   const stated = pinnedKey.exec(typeof item.note === 'string' ? item.note : '')?.[1] ?? item['citation-key'];
   if (typeof stated === 'string' && stated.trim() !== '') return stated.trim();
-  const name = /\p{Ll}/u.test(id) ? fold(surname(firstAuthor)).replaceAll(' ', '') : '';
-  return name.length > 1 && fold(id).replaceAll(' ', '').startsWith(name) ? id : undefined;
+  const words = /\p{Ll}/u.test(id) ? fold(surname(firstAuthor)).split(' ') : [''];
+  const starts = (name: string): boolean => name.length > 1 && fold(id).replaceAll(' ', '').startsWith(name);
+  return starts(words.join('')) || starts(words.at(-1)!) ? id : undefined;
 }

@@ -7,7 +7,7 @@ import {
   namesBody,
   others,
   withoutOthers,
-} from '../../../graph/names/name-parts.ts';
+} from '../../../graph/model/name-parts.ts';
 import { isGiven } from '../citation/name-forms.ts';
 
 const initials = String.raw`(?:\p{Lu}\.?[ -]{0,2}){1,5}`;

@@ -1,7 +1,7 @@
 /** Parts of a record that several APIs give in the same few spellings: identifiers, dates, names. Pure. */
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type CslName, toAuthor as fromParts } from '../../../graph/model/name-parts.ts';
 import type { Author, PrintDetails } from '../../../graph/model/paper.ts';
-import { type CslName, toAuthor as fromParts } from '../../../graph/names/name-parts.ts';
 import { plainText } from './plain-text.ts';
 
 /** What a mapping is told about its surroundings. */

@@ -1,5 +1,5 @@
 /** Chooses what is asked about: the extremes first, where a question that looks at too much shows, then others by chance. */
-import { distinctWords } from '../../../graph/lineage/facts/title-words.ts';
+import { distinctWords } from '../../../graph/model/words.ts';
 import { randomNumbers } from '../data/copying-model.ts';
 import { topicName } from '../data/made-words.ts';
 import type { PaperWithReferences } from './large-graphs.ts';

@@ -1,7 +1,8 @@
 /** What the services know in common: papers with identifiers of every service, and who cites whom. */
-import { distinctWords, stem } from '../../../graph/lineage/facts/title-words.ts';
+
 import { fold, searchWords } from '../../../graph/model/folding.ts';
 import { parseArxivId } from '../../../graph/model/identifiers.ts';
+import { distinctWords, stem } from '../../../graph/model/words.ts';
 import { hexOf } from '../seeded.ts';
 
 export type PaperType = 'paper-conference' | 'article-journal' | 'article' | 'report' | 'thesis' | 'chapter' | 'book';

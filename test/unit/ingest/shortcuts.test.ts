@@ -1,8 +1,7 @@
 /** The shortcuts for the usual forms of a database's references give what the general rules give. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { surname as surnameOf } from '../../../graph/model/paper-label.ts';
-import { guessName } from '../../../graph/names/name-parts.ts';
+import { guessName, surname as surnameOf } from '../../../graph/model/name-parts.ts';
 import { hashKey } from '../../../ingest/library/evidence/key-hash.ts';
 import { identifierIn } from '../../../ingest/read/cited/wos-reference.ts';
 import { readPerson } from '../../../ingest/read/entry/people.ts';

@@ -155,6 +155,19 @@ it('prints labels that lead back to their papers', async () => {
   }
 });
 
+it('labels a paper by the whole surname, and keeps the labels of earlier releases for their papers', async () => {
+  const names = ['C. J. F. ter Braak', 'H. Braak', 'World Health Organization'];
+  const title = 'What grows on the plots of a long experiment';
+  const engine = await engineOn(
+    many(3, 'p', (at) => ({ title: title + at, authors: [{ name: names[at] }], year: 1986 })),
+  );
+  const labels = (await engine.field({})).papers.map(({ paper }) => labelOf(paper)).sort();
+  expect(labels).toEqual(['Braak 1986b', 'World Health Organization 1986', 'ter Braak 1986']);
+  const meant = async (label) => (await engine.subjects(label))[0].papers[0];
+  const typed = ['ter Braak 1986', 'Braak 1986a', 'Braak 1986b', 'Organization 1986', 'World Health Organization 1986'];
+  expect(await Promise.all(typed.map(meant))).toEqual(['x:p0', 'x:p0', 'x:p1', 'x:p2', 'x:p2']);
+});
+
 it('names clusters by their titles when their topics fit the whole field or are homonyms', async () => {
   const subjects = ['black holes', 'dark matter', 'neutron stars'];
   const papers = subjects.flatMap((subject, group) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseName, parseNames } from '../../../../graph/names/name-parts.ts';
+import { parseName, parseNames } from '../../../../graph/model/name-parts.ts';
 
 describe('names', () => {
   it.each([

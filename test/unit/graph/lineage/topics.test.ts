@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stem, titleWords, wordIndex } from '../../../../graph/lineage/facts/title-words.ts';
+import { titleWords, wordIndex } from '../../../../graph/lineage/facts/title-words.ts';
 import { completeList } from '../../../../graph/lineage/similarity/complete-list.ts';
 import { similarToSeveral } from '../../../../graph/lineage/similarity/similar-to-several.ts';
 import { matchWords } from '../../../../graph/lineage/topics/match-words.ts';
@@ -90,16 +90,4 @@ describe('papers like several', () => {
     ]);
     expect(found[0]!.score).toBe(1);
   });
-});
-
-it('takes the endings of plurals away and leaves other words alone', () => {
-  expect(['clocks', 'queries', 'classes', 'consensus', 'gas', 'raft2s', 'process'].map(stem)).toEqual([
-    'clock',
-    'query',
-    'class',
-    'consensus',
-    'gas',
-    'raft2s',
-    'process',
-  ]);
 });

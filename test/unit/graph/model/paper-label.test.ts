@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { labelOf, labelsOf, surname } from '../../../../graph/model/paper-label.ts';
+import { surname } from '../../../../graph/model/name-parts.ts';
+import { labelOf, labelsOf } from '../../../../graph/model/paper-label.ts';
 
 const paper = (
   id: string,
@@ -65,6 +66,10 @@ it.each([
   ['M. del Pino', 'del Pino'],
   ['R Core Team', 'R Core Team'],
   ['Randolph E. Bank', 'Bank'],
+  ['World Health Organization', 'World Health Organization'],
+  ['C. J. F. ter Braak', 'ter Braak'],
+  ['Okoro BA', 'Okoro'],
+  [{ name: 'Gabriel García Márquez', family: 'García Márquez' }, 'García Márquez'],
 ])('labels a work of %s by "%s"', (name, shown) => {
   expect(surname(name)).toBe(shown);
 });

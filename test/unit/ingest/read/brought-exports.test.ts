@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { toJabrefGroups } from '../../../../graph/export/jabref-groups.ts';
-import { guessName } from '../../../../graph/names/name-parts.ts';
+import { guessName } from '../../../../graph/model/name-parts.ts';
 import { parseDecisions } from '../../../../ingest/library/decisions/decisions.ts';
 import { placeDecisions } from '../../../../ingest/library/decisions/decisions-place.ts';
 import { itemKey } from '../../../../ingest/read/entry/item-key.ts';

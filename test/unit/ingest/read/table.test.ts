@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import { toAuthor } from '../../../../graph/names/name-parts.ts';
+import { toAuthor } from '../../../../graph/model/name-parts.ts';
 import { decodeBytes, decodeStream } from '../../../../ingest/read/entry/encoding.ts';
 import { readPeople } from '../../../../ingest/read/entry/people.ts';
 import { dateOrderOf, readDate } from '../../../../ingest/read/records/dates.ts';

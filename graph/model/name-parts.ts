@@ -2,9 +2,8 @@
  * Printed author names as CSL names. Sources print "Robbert van Renesse", "Renesse, Robbert van", "M. L. King Jr." or
  * "The PostgreSQL Global Development Group"; reference managers need the parts apart.
  */
-import { memoize } from '../model/memoize.ts';
-import type { Author } from '../model/paper.ts';
-import { plainSurname } from '../model/plain-name.ts';
+import { memoize } from './memoize.ts';
+import type { Author } from './paper.ts';
 
 /** A person in parts, or a body of people under one literal name. */
 export interface CslName {
@@ -18,6 +17,7 @@ export interface CslName {
 /** Behind the last name: more people, who are not named. pandoc writes and reads the same. */
 export const others: CslName = { literal: 'others' };
 
+const initialsAndSurname = /^(?:[A-Z]\. ){1,4}[A-Z][a-z]{3,}$/;
 const initialsLast = /^([^,.]{1,60}\p{Ll}) ((?:\p{Lu}\.?[ -]?){1,3})$/u;
 /** Suffixes, and family names in capitals: "Wei LI". */
 const noInitials = /^(?:II|III|IV|[LQ]I|[DFGHLSWXY]U|YE|NG|[A-Z][AEIOU][AEIOUNM]|ZHU|CHO|SHI)$/;
@@ -34,17 +34,53 @@ const bodyPattern =
 
 /** An author from the parts that a source states. They are stored only where the printed name alone would be read otherwise. */
 export function toAuthor({ given, family, suffix, literal, 'non-dropping-particle': particle }: CslName): Author {
-  const surname = withParticle(particle, family);
-  const name = joined(given ?? '', surname, suffix ?? '') || (literal ?? '');
+  const stated = withParticle(particle, family);
+  const name = joined(given ?? '', stated, suffix ?? '') || (literal ?? '');
   const guess = guessName(name);
-  if (surname === '') return guess?.literal === name ? { name } : { name, isOrganization: true };
-  const isPlain = withParticle(guess?.['non-dropping-particle'], guess?.family) === surname && guess?.given === given;
-  return isPlain ? { name } : { name, family: surname };
+  if (stated === '') return guess?.literal === name ? { name } : { name, isOrganization: true };
+  const isPlain = withParticle(guess?.['non-dropping-particle'], guess?.family) === stated && guess?.given === given;
+  return isPlain ? { name } : { name, family: stated };
 }
 
 /** The parts of each name: as the source stated them, else guessed. Leaves out what is no name, such as "et al.". */
 export function toCslNames(authors: readonly Author[]): CslName[] {
   return authors.map(toCslName).filter((name) => name !== null);
+}
+
+/** The family name with its particle, or an organization's whole name; as the source stated it, else guessed. */
+export function surname(author: Author | string): string {
+  const { name, ...stated } = typeof author === 'string' ? { name: author } : author;
+  // Catalogues append roles, dates and degrees.
+  const bare = name.replace(/\([^()]*\)|\b\d{4}(?:-\d*|\b)|\bPhD\.?$/g, ' ').trim();
+  const parts = toCslName({ ...stated, name: bare });
+  return parts?.literal ?? withParticle(parts?.['non-dropping-particle'], parts?.family);
+}
+
+/**
+ * The surname by the rule of the first releases. Neo4j's author keys and the labels that users noted depend on it: do not change
+ * its results. To show a name, use `surname`.
+ */
+export function releasedSurname(name: string): string {
+  if (initialsAndSurname.test(name)) return name.slice(name.lastIndexOf(' ') + 1);
+  const plain = name.replace(/\([^)]*\)|\b\d{4}\b|,? et\.? al\.?$/g, ' ').trim();
+  if (
+    plain.length <= 26 &&
+    /^[^,.]+ (?:Team|Group|Nations|Academies|Commission|Council|Consortium|Collaboration)$|^World Bank$/.test(plain)
+  )
+    return plain;
+  const isSuffix = (word: string): boolean => /^(?:jr|sr|ii|iii|iv|phd)\.?$/i.test(word.trim());
+  const [beforeComma = '', afterComma] = plain.split(/,\s*/);
+  if (afterComma !== undefined && !isSuffix(afterComma)) return beforeComma.trim();
+  const words = beforeComma.split(/\s+/).filter((word) => word !== '' && !isSuffix(word));
+  const particle = words
+    .slice(1, -1)
+    .findIndex((word) => /^(?:v[ao]n|de[rnl]?|d[iau]|dal|della|l[ae]|dos|el)$/i.test(word));
+  return words.slice(particle < 0 ? -1 : particle + 1).join(' ');
+}
+
+/** A shortcut for name parsers: the surname of a name such as "A. B. Berg", as most in a database's references are. */
+export function plainSurname(name: string): string | undefined {
+  return initialsAndSurname.test(name) ? name.slice(name.lastIndexOf(' ') + 1) : undefined;
 }
 
 function toCslName({ name, family, isOrganization }: Author): CslName | null {
