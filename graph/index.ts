@@ -47,7 +47,7 @@ export { limitRule } from './engine/queries/lineage.ts';
 export type { NeighboursQuery } from './engine/queries/neighbours.ts';
 export type { Stats } from './engine/queries/stats.ts';
 export type { TopicQuestions } from './engine/queries/study/stage-titles.ts';
-export { planRows, weekAndHours } from './export/plan-rows.ts';
+export { planRows, totalHours, weekAndHours } from './export/plan-rows.ts';
 export { type SearchPathMethod, searchPathMethods } from './lineage/main-path/search-path-count.ts';
 export type { Citation, LineageDirection, NeighbourDirection } from './model/citation.ts';
 export type { Concept } from './model/concept.ts';

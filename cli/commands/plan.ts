@@ -41,8 +41,8 @@ export async function planCommand(options: PlanCommandOptions): Promise<void> {
         : await exportPlan(plan, format, await entriesOf(engine, plannedIds(plan)), new Date());
     if (options.output === undefined) process.stdout.write(text);
     else await writeWhole(options.output, text);
-    const note = format === 'json' ? null : missingTitlesNote(plan);
-    if (note !== null) process.stderr.write(`\n${note}\n`);
+    const note = format === 'json' ? null : missingTitlesNote(plan.stages);
+    if (note !== null) process.stderr.write(printable(`\n${note}\n`));
   });
 }
 

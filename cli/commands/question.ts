@@ -6,7 +6,7 @@ import { type QuestionName, questions } from '../../graph/catalog/questions.ts';
 import { StemmaError, type Subject } from '../../graph/index.ts';
 import { type AskingOptions, withEngine } from '../run/asking.ts';
 import { answerNotes, namedTexts } from '../text/answer-text.ts';
-import { largeTopicNote } from '../text/completeness-note.ts';
+import { largeTopicNote, thinTopicNotes } from '../text/completeness-note.ts';
 
 /** Arguments and options together, by the names of the parameters. */
 export type GivenOptions = AskingOptions & Readonly<Record<string, unknown>>;
@@ -42,9 +42,10 @@ export function checkedInput(name: QuestionName, given: GivenOptions): Record<st
   throw new StemmaError('wrong-use', `${faults.join('; ')}.`, { hint: `See stemma ${name} --help.` });
 }
 
-/** Says on standard error what else a name may mean. */
+/** Says on standard error what else a name may mean, and if its topic is thin. */
 export function reportMeanings(name: string, [likeliest, ...others]: readonly [Subject, ...Subject[]]): void {
   if (others.length > 0) process.stderr.write(printable(`${sayMeanings(name, likeliest, others)}\n`));
   const cut = largeTopicNote(likeliest);
   if (cut !== null) process.stderr.write(printable(`${cut}\n`));
+  for (const note of thinTopicNotes([likeliest])) process.stderr.write(printable(`${note}\n\n`));
 }

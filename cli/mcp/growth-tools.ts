@@ -2,11 +2,11 @@
 import type { McpServer, ServerContext } from '@modelcontextprotocol/server';
 import { z } from 'zod';
 import type { Config } from '../../app/config.ts';
-import { expandPapers, ingestTopic, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
-import { expandOptions } from '../../graph/answers/growth.ts';
+import { expandPapers, fetchCitedTitles, ingestTopic, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import { expandOptions, maxTitles } from '../../graph/answers/growth.ts';
 import { type Engine, namedPaper } from '../../graph/index.ts';
 import type { IngestOptions, IngestReport, Stores } from '../../ingest/index.ts';
-import { describeExpansion, describeUpdate } from '../text/growth-text.ts';
+import { describeExpansion, describeTitles, describeUpdate } from '../text/growth-text.ts';
 import { describeReport } from '../text/report.ts';
 import { outcome, replied, type Told } from './outcome.ts';
 
@@ -45,6 +45,21 @@ export function addGrowthTools(server: McpServer, engine: Engine, config: Config
     replied(async () => {
       const report = await ingestTopic(config, stores, words, hooksOf(context));
       return told(report, describeReport(report).trimEnd());
+    }),
+  );
+  const titles = {
+    ...shared,
+    title: 'Fetch missing titles',
+    description: 'Fetches the titles of works that an answer shows only as references (`titleStatus`). Then ask again.',
+    inputSchema: z.strictObject({
+      papers: z.array(z.string().trim().min(1).max(500)).min(1).max(maxTitles).describe('Labels or identifiers'),
+    }),
+  };
+  server.registerTool('fetch_titles', titles, ({ papers: names }, context) =>
+    replied(async () => {
+      const papers = await Promise.all(names.map(async (name) => (await namedPaper(engine, name)).id));
+      const report = await fetchCitedTitles(config, stores, { papers, ...hooksOf(context) });
+      return told(report, describeTitles(report));
     }),
   );
   const update = {

@@ -21,6 +21,7 @@ import {
 } from '../../graph/index.ts';
 import { comparedInWords } from '../commands/compare-lists.ts';
 import { type AnyAnswer, answerInWords, answerNotes, namedTexts, type View } from '../text/answer-text.ts';
+import { thinTopicNotes } from '../text/completeness-note.ts';
 import { withWholeTitles } from '../text/paper-lines.ts';
 import { outcome, outcomeOf, replied, type Told } from './outcome.ts';
 
@@ -58,7 +59,8 @@ function addQuestion<N extends QuestionName>(server: McpServer, engine: Engine, 
       );
       // Without columns a tree is an outline, which has the titles.
       const view = { of: subjects[0], limit: Number.POSITIVE_INFINITY, list: withWholeTitles, columns: 0, all: true };
-      return told(question.say(input, ...subjects), answer, namedTexts[name](answer, view), view);
+      const text = [...thinTopicNotes(subjects), namedTexts[name](answer, view)].join('\n\n');
+      return told(question.say(input, ...subjects), answer, text, view);
     }),
   );
 }

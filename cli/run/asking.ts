@@ -32,5 +32,5 @@ export async function printAnswer<T extends object>(
   }
   process.stdout.write(printable(`${inWords(answer)}\n`));
   const note = completenessNote(answer);
-  if (note !== null) process.stderr.write(`\n${note}\n`);
+  if (note !== null) process.stderr.write(printable(`\n${note}\n`));
 }

@@ -30,7 +30,13 @@ import { similarInWords } from './answers/similar.ts';
 import { storyInWords } from './answers/story.ts';
 import { systemInWords, systemsInWords } from './answers/systems.ts';
 import { topicsInWords } from './answers/topics.ts';
-import { type AnyAnswer, completenessNote, largeTopicNote, notFetchedNote } from './completeness-note.ts';
+import {
+  type AnyAnswer,
+  completenessNote,
+  largeTopicNote,
+  notFetchedNote,
+  thinTopicNotes,
+} from './completeness-note.ts';
 import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
 import { drawThemes } from './themes-text.ts';
 import { drawOutline, drawTree } from './tree-text.ts';
@@ -112,7 +118,8 @@ const askedTexts: Texts<Answers> = {
 /** The answer; empty when there is nothing to show. */
 export function answerInWords<A extends keyof Answers>({ question, answer }: Answered<A>, list = inColumns): string {
   const ask: A = question.ask;
-  return askedTexts[ask](answer, { ...question, list });
+  const { of, and }: { readonly ask: A; readonly of?: Subject; readonly and?: Subject } = question;
+  return [...thinTopicNotes([of, and]), askedTexts[ask](answer, { ...question, list })].join('\n\n').trimEnd();
 }
 
 /**
@@ -150,11 +157,9 @@ export function answerNotes(
   }
   const cut = of === undefined ? null : largeTopicNote(of);
   if (cut !== null) notes.push(cut);
-  const known = completenessNote(answer);
-  if (known !== null) notes.push(known);
-  const notFetched = notFetchedNote(answer);
-  if (notFetched !== null) notes.push(notFetched);
-  return notes.length === 0 ? null : notes.join(' ');
+  // A command ends its line.
+  const known = [...notes, completenessNote(answer)].filter(Boolean).join(' ');
+  return [known, notFetchedNote(answer)].filter(Boolean).join(known.includes('fetch-titles') ? '\n' : ' ') || null;
 }
 
 /** The nearest papers, of these the most cited, by year; each with what the newer of two takes from the older. */

@@ -9,6 +9,8 @@ import {
   missingTitlesNote,
   referencesHere,
 } from '../../graph/model/coverage.ts';
+import { labelOf } from '../../graph/model/paper-label.ts';
+import { adviceToFetch, thinNotice, topicWordsOf } from '../../graph/model/topic.ts';
 
 export type AnyAnswer = Answer | QuestionAnswers[QuestionName];
 
@@ -18,7 +20,20 @@ interface Completeness {
 }
 
 export function completenessNote(answer: object): string | null {
-  return [referencesNote(answer), missingTitlesNote(answer)].filter(Boolean).join(' ') || null;
+  // These answers also carry papers that are not printed.
+  const shown = ['prerequisites', 'stages'].flatMap((part) => Reflect.get(answer, part) ?? []);
+  return (
+    [referencesNote(answer), missingTitlesNote(shown.length > 0 ? shown : answer)].filter(Boolean).join(' ') || null
+  );
+}
+
+/** Comes before the answer. */
+export function thinTopicNotes(subjects: readonly (Subject | undefined)[]): string[] {
+  return subjects.flatMap((subject) =>
+    subject === undefined
+      ? []
+      : thinNotice(subject).map((notice) => `${notice} ${adviceToFetch(topicWordsOf(subject))}`),
+  );
 }
 
 function referencesNote(answer: object): string | null {
@@ -50,7 +65,7 @@ export function notFetchedNote(answer: AnyAnswer): string | null {
   const older = rootsToward('ancestors', answer);
   const [root, second] = [...older, ...rootsToward('descendants', answer)];
   if (root === undefined || second !== undefined) return null;
-  const command = `stemma expand ${shellWord(root.id)}`;
+  const command = `stemma expand ${shellWord(root.id.startsWith('title:') ? labelOf(root) : root.id)}`;
   if (older.length > 0)
     return lacksReferences(root) ? `${referencesHere(root)} To fetch them: ${command} --references` : null;
   const isWorthSaying = lacksCiters(root) && (root.counts.worldwide !== undefined || root.counts.citations === 0);

@@ -2,6 +2,8 @@
 import { z } from 'zod';
 
 export const maxExpandCitations = 1000;
+/** Works in one request to fetch titles. */
+export const maxTitles = 300;
 export const defaultExpandCitations = 100;
 
 export const expandOptions = z.strictObject({

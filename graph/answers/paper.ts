@@ -55,7 +55,10 @@ const paperFields = {
   topics: z.array(z.string()).exactOptional().describe('Plain names, the main one first'),
   level: z.literal([1, 2, 3]).exactOptional().describe('1 easy, 3 hard'),
   pages: z.int().exactOptional(),
-  read: z.array(z.string()).exactOptional().describe('Addresses where it can be read, best first'),
+  read: z
+    .array(z.string())
+    .exactOptional()
+    .describe('URLs where it can be read or looked up, best first; absent if none is known'),
   retracted: z.literal(true).exactOptional().describe('A source says that it was retracted or withdrawn'),
 };
 

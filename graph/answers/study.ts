@@ -21,6 +21,11 @@ export const subject = z
       .min(1)
       .exactOptional()
       .describe('How many of `papers`, from the first, are key works of a topic; its tree grows from these'),
+    thin: z
+      .literal(true)
+      .exactOptional()
+      .describe('Few papers of the graph are really about this topic, so answers are unreliable until it is fetched'),
+    onTopic: z.int().min(0).exactOptional().describe('With `thin`: how many papers are really about it'),
     concept: z.literal(true).exactOptional().describe('A concept of the demo: `papers` are all that stand for it'),
     system: z
       .string()
@@ -68,6 +73,10 @@ export const plan = z
             z.strictObject({
               paper,
               hours: z.number().describe('To read it so that it can be explained, from its length and difficulty'),
+              lengthUnknown: z
+                .literal(true)
+                .exactOptional()
+                .describe('`hours` is only the usual time, for dividing the plan into weeks: do not show it'),
               why: z.string().describe('What it added, and what the goal takes from it'),
               consult: z
                 .literal(true)

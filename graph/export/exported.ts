@@ -1,5 +1,6 @@
 /** What is written: papers in the order of the file, each under its key, and the citations among them. */
 import { type Citation, labelsOf, type StoredPaper } from '../index.ts';
+import { addressOf } from '../model/paper-links.ts';
 
 export interface Exported {
   /** What they have in common: a question, the name of a list. */
@@ -28,7 +29,7 @@ export function paperValues(paper: StoredPaper): Values {
     venue,
     type,
     doi: identifiers.doi ?? null,
-    url: addressOf(paper),
+    url: addressOf(paper) ?? paper.url,
     adds: notes?.adds ?? null,
     topics: notes?.topics?.join('; ') ?? null,
     retracted: retracted === true ? 'true' : null,
@@ -50,14 +51,6 @@ export function citationValues({ how, takes, mentions, influential, sources }: C
     influential: influential === undefined ? null : String(influential),
     sources: sources.join('; '),
   };
-}
-
-/** Where a paper can be read, or is described. */
-export function addressOf({ notes, url, identifiers: { doi, arxiv } }: StoredPaper): string | null {
-  const known = notes?.read?.[0] ?? url;
-  if (known !== null) return known;
-  if (doi !== undefined) return `https://doi.org/${encodeURI(doi).replace(/[?#]/g, encodeURIComponent)}`;
-  return arxiv === undefined ? null : `https://arxiv.org/abs/${arxiv}`;
 }
 
 export interface ExportedGraph {

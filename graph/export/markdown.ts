@@ -1,6 +1,7 @@
 /** Markdown: a reading list, the oldest paper first. `stemma ingest` reads it back. */
 import type { StoredPaper } from '../index.ts';
-import { addressOf, type Exported } from './exported.ts';
+import { addressOf } from '../model/paper-links.ts';
+import type { Exported } from './exported.ts';
 import { plainLine } from './latex.ts';
 
 export function toMarkdown({ title, papers }: Exported): string {
@@ -9,7 +10,7 @@ export function toMarkdown({ title, papers }: Exported): string {
 }
 
 function line(paper: StoredPaper): string {
-  const address = addressOf(paper);
+  const address = addressOf(paper) ?? paper.url;
   const title = escapeMarkdown(paper.title === '' ? 'Untitled' : paper.title);
   const authors = paper.authors.map(({ name }) => escapeMarkdown(name)).join(', ');
   const venue = paper.venue ?? '';

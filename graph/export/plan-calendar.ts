@@ -47,7 +47,7 @@ function daysFor(papers: readonly PlanRow[]): { paper: PlanRow; from: number; to
 
 function entry(
   { goal }: Plan,
-  { paper, name, url, hours, why }: PlanRow,
+  { paper, name, url, hours, lengthUnknown, why }: PlanRow,
   [start, end]: readonly [string, string],
   now: Date,
 ): string[] {
@@ -59,7 +59,7 @@ function entry(
     `DTSTAMP:${now.toISOString().replace(/[-:]|\.\d+/g, '')}`,
     `DTSTART;VALUE=DATE:${start}`,
     `DTEND;VALUE=DATE:${end}`,
-    `SUMMARY:${escaped(`${name}, ${hours} h`)}`,
+    `SUMMARY:${escaped(lengthUnknown ? name : `${name}, ${hours} h`)}`,
     `DESCRIPTION:${escaped(address === undefined ? why : `${why}\n${address}`)}`,
     ...(address === undefined ? [] : [`URL:${address}`]),
     'TRANSP:TRANSPARENT',

@@ -3,7 +3,8 @@
 import { createRequire } from 'node:module';
 import type { List, ListItem, Paragraph, PhrasingContent, Root, RootContent } from 'mdast';
 import { describePaper, type Plan } from '../index.ts';
-import { type PlanRow, planRows, weekAndHours } from './plan-rows.ts';
+import { thinNotice } from '../model/topic.ts';
+import { type PlanRow, planRows, totalHours, weekAndHours } from './plan-rows.ts';
 
 /** Escapes whatever titles and addresses have that Markdown would read as its own. */
 // The reader of lists requires these packages, which fails while an `import` of them is under way.
@@ -15,9 +16,12 @@ const { default: remarkStringify }: typeof import('remark-stringify') = load('re
 const unsafe = [{ character: '$' }, { character: '%', after: '%' }];
 const printer = unified().use(remarkGfm).use(remarkStringify, { bullet: '-', listItemIndent: 'one', unsafe });
 
-export function planMarkdown({ goal, hours, stages, weeks, left }: Plan): string {
+export function planMarkdown(plan: Plan): string {
+  const { goal, stages, weeks, left } = plan;
+  const hours = totalHours(plan);
   const children: RootContent[] = [
     { type: 'heading', depth: 1, children: [text(`${goal.text}: a reading plan`)] },
+    ...thinNotice(goal).map(paragraph),
     paragraph(`About ${hours} ${unitOf(hours)}${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`),
   ];
   for (const stage of stages) {
@@ -34,7 +38,7 @@ export function planMarkdown({ goal, hours, stages, weeks, left }: Plan): string
 
 function toItem(row: PlanRow): ListItem {
   const { name, url, hours, why, companions } = row;
-  const first = item([linked(name, url), text(`, ${weekAndHours(row)} ${unitOf(hours)}`)]);
+  const first = item([linked(name, url), text(weekAndHours(row, unitOf(hours)))]);
   const also = companions.map((each) => item([text('also: '), linked(each.text, each.url)]));
   const more = also.length === 0 ? [] : [list(also)];
   return { ...first, checked: false, children: [...first.children, paragraph(why), ...more] };

@@ -1,8 +1,9 @@
 /** A study plan as notes for Obsidian and its like: one for the plan with a check box for each paper, one for each paper, with links both ways. */
 import { labelOf, type Paper, type Plan } from '../index.ts';
+import { thinNotice } from '../model/topic.ts';
 import { plainLine } from './latex.ts';
 import { escapeMarkdown } from './markdown.ts';
-import { planRows, weekAndHours } from './plan-rows.ts';
+import { planRows, totalHours, weekAndHours } from './plan-rows.ts';
 
 type PlannedPaper = Plan['stages'][number]['papers'][number];
 
@@ -31,7 +32,7 @@ function planNote({ goal, hours, stages, weeks, left }: Plan, link: (paper: Pape
     '',
     ...planRows(stage, weeks).flatMap((row) => {
       const name = row.paper === undefined ? `[${text(row.name)}](<${address(row.url!)}>)` : link(row.paper);
-      return [`- [ ] ${name}, ${weekAndHours(row)} h`, `  ${text(row.why)}`];
+      return [`- [ ] ${name}${weekAndHours(row)}`, `  ${text(row.why)}`];
     }),
   ]);
   const unplanned = left.map(({ paper }) => `- ${text(paper.title)}${paper.year === null ? '' : `, ${paper.year}`}`);
@@ -39,7 +40,8 @@ function planNote({ goal, hours, stages, weeks, left }: Plan, link: (paper: Pape
     ...frontMatter({ tags: ['reading-plan'] }),
     `# ${text(goal.text)}: a reading plan`,
     '',
-    `About ${hours} hours${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`,
+    ...thinNotice(goal).flatMap((notice) => [text(notice), '']),
+    `About ${totalHours({ hours, stages })} hours${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`,
     ...tasks,
     ...(unplanned.length === 0 ? [] : ['', '## No time for', '', ...unplanned]),
     '',

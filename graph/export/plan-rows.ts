@@ -6,7 +6,7 @@ import { materialInWords } from '../model/reasons-in-words.ts';
 
 type Stage = Plan['stages'][number];
 
-export interface PlanRow extends Pick<Stage['papers'][number], 'hours' | 'why' | 'companions'> {
+export interface PlanRow extends Pick<Stage['papers'][number], 'hours' | 'lengthUnknown' | 'why' | 'companions'> {
   /** Absent for a talk or an article. */
   readonly paper?: Paper;
   readonly name: string;
@@ -35,7 +35,12 @@ export function planRows({ materials = [], papers }: Stage, weeks: Plan['weeks']
   ];
 }
 
-/** "week 2, 1.25". Hours come in quarters and are not rounded, so that the rows add up to the total. */
-export function weekAndHours({ week, hours }: PlanRow): string {
-  return `${week === undefined ? '' : `week ${week}, `}${hours}`;
+/** ", week 2, 1.25 h", without what is unknown. Hours come in quarters and are not rounded, so that the rows add up to the total. */
+export function weekAndHours({ week, hours, lengthUnknown }: PlanRow, unit = 'h'): string {
+  return `${week === undefined ? '' : `, week ${week}`}${lengthUnknown ? '' : `, ${hours} ${unit}`}`;
+}
+
+/** The hours of a plan; whole ones if the length of some paper is unknown. */
+export function totalHours({ hours, stages }: Pick<Plan, 'hours' | 'stages'>): number {
+  return stages.some(({ papers }) => papers.some(({ lengthUnknown }) => lengthUnknown)) ? Math.round(hours) : hours;
 }

@@ -1,7 +1,9 @@
 /** How much of the literature around a paper the graph holds, in words that terminal, page and assistants share. */
 
 import type { PaperCounts, ReferencesStatus } from './paper.ts';
+import { labelOf } from './paper-label.ts';
 import { printNumber } from './print-number.ts';
+import { quoted } from './topic.ts';
 
 export interface Covered {
   readonly counts: PaperCounts & { readonly worldwide?: number };
@@ -95,14 +97,29 @@ export function countedAmong({
   return `Counted in the references of ${papers}${of.kind === 'section' ? ` of ${of.text}` : `: ${of.text} and those that cite it`}.`;
 }
 
-/** Says how to get the titles that papers anywhere in an answer lack; null when all have theirs. */
-export function missingTitlesNote(answer: object): string | null {
-  return lacksTitle(answer)
-    ? 'Some works are known only from references. To fetch their titles: stemma fetch-titles'
-    : null;
+type Untitled = Parameters<typeof labelOf>[0] & Covered;
+
+/** The works anywhere in an answer that lack their real title, the most cited first. */
+export function untitledWorks(answer: unknown): Untitled[] {
+  const found = new Map<string, Untitled>();
+  const collect = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return;
+    if ('titleStatus' in value) found.set((value as Untitled).id, value as Untitled);
+    else for (const part of value instanceof Map ? value.values() : Object.values(value)) collect(part);
+  };
+  collect(answer);
+  return [...found.values()].sort((a, b) => b.counts.citations - a.counts.citations);
 }
 
-function lacksTitle(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return 'titleStatus' in value || (value instanceof Map ? [...value.values()] : Object.values(value)).some(lacksTitle);
+/** A longer command could not be read. */
+const maxNamed = 25;
+
+/** Gives the command that fetches the titles which an answer lacks; null when all its papers have theirs. */
+export function missingTitlesNote(answer: object): string | null {
+  const works = untitledWorks(answer);
+  if (works.length === 0) return null;
+  const names = works.slice(0, maxNamed).map((work) => quoted(labelOf(work)));
+  const which = works.length === 1 ? 'it' : works.length > maxNamed ? `those of the ${maxNamed} most cited` : 'them';
+  const lack = works.length === 1 ? 'lacks its title' : 'lack their titles';
+  return `${counted(works.length, 'work')} ${lack}. To fetch ${which}: stemma fetch-titles --ids ${names.join(' ')}`;
 }

@@ -32,6 +32,25 @@ export function adviceToFetch(words: string): string {
   return advice + topicCommand(words);
 }
 
+interface MaybeThin {
+  readonly text: string;
+  readonly thin?: true;
+  readonly onTopic?: number;
+}
+
+/** The words with which a subject is fetched. */
+export function topicWordsOf({ text }: MaybeThin): string {
+  return text.replace(/ \(topic\)$/, '');
+}
+
+/** Says how few papers a thin topic has; nothing for any other subject. */
+export function thinNotice(subject: MaybeThin): [string] | [] {
+  const { thin, onTopic = 0 } = subject;
+  const few =
+    onTopic === 0 ? 'No paper here is' : onTopic === 1 ? 'Only 1 paper here is' : `Only ${onTopic} papers here are`;
+  return thin ? [`${few} really about "${topicWordsOf(subject)}", so this answer may miss its main works.`] : [];
+}
+
 /** Splits a hint that ends with `adviceToFetch` into the rest and the topic: the page shows a button instead of the command. */
 export function splitFetchAdvice(hint: string): [rest: string, words: string | undefined] {
   const [rest = '', command] = hint.split(advice);

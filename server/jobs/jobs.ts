@@ -15,6 +15,7 @@ export type IngestTask =
   | { readonly kind: 'expand'; readonly paper: string; readonly citations: number; readonly references: boolean }
   | { readonly kind: 'remove'; readonly list: string; readonly prune: boolean }
   | { readonly kind: 'pdf'; readonly paper: string }
+  | { readonly kind: 'titles'; readonly papers: readonly string[] }
   | { readonly kind: 'update' }
   | { readonly kind: 'demo'; readonly action: 'add' | 'remove' };
 

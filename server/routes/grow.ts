@@ -1,6 +1,6 @@
-/** Jobs that change the graph without a list: expanding a paper, checking for new citing papers, the demo. */
+/** Jobs that change the graph without a list: expanding a paper, fetching titles, checking for new citing papers, the demo. */
 import { z } from 'zod';
-import { expandDirections, expandOptions } from '../../graph/answers/growth.ts';
+import { expandDirections, expandOptions, maxTitles } from '../../graph/answers/growth.ts';
 import { hasDemo, isDemoList } from '../../ingest/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { runningJob } from '../schemas/jobs.ts';
@@ -19,6 +19,17 @@ export const growRoutes: readonly AnyRoute[] = [
     handle: async ({ params, body }, { engine, jobs }) => {
       const { id, title } = await engine.paper(params.id);
       return jobs.start({ kind: 'expand', paper: id, ...expandDirections(body) }, `Expand ${title}`);
+    },
+  }),
+  route({
+    ...job,
+    path: '/api/fetch-titles',
+    summary: 'Fetch the records of works that lack their titles; the answer is the job, whose report has `titles`',
+    example: '/api/fetch-titles',
+    body: z.strictObject({ ids: z.array(paperParams.shape.id).min(1).max(maxTitles) }).meta({ id: 'WantedTitles' }),
+    handle: async ({ body }, { engine, jobs }) => {
+      const papers = (await engine.storedPapers(body.ids)).map(({ id }) => id);
+      return jobs.start({ kind: 'titles', papers }, 'Fetch titles');
     },
   }),
   route({

@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished } from 'vitest';
@@ -6,7 +8,7 @@ import { fieldCorpus } from '../standin/corpus/field.ts';
 import { transport } from '../standin/corpus/made-up-topic.ts';
 import { madeUpCiters, madeUpWork } from '../standin/corpus/made-up-works.ts';
 import { startStandin } from '../standin/start-standin.ts';
-import { NODE_OPTIONS, runCli } from '../support/run-cli.ts';
+import { NODE_OPTIONS, runCli, servedAt, startCli } from '../support/run-cli.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 
 const title = 'Editing genomes with CRISPR/Cas systems';
@@ -55,4 +57,44 @@ it('a title starts a graph, which an assistant and the command line then grow', 
     code: 0,
     stdout: expect.stringContaining('Added 6 citing papers. 9 citing papers are here; the sources count no more.'),
   });
+});
+
+it("fetches just an answer's missing titles: by its command, as an assistant and over HTTP", async () => {
+  const names = ['Holm', 'Vik', 'Lund', 'Berg'];
+  const works = names.map((name, at) =>
+    madeUpWork(at + 1, 1990, [], { authorships: [{ author: { display_name: `Mia ${name}` } }] }),
+  );
+  const [home, mock] = [await temporaryFolder(), await startStandin({ corpus: fieldCorpus(works), holes: false })];
+  onTestFinished(mock.close);
+  const cited = names.map((name, at) => `${name} M, 1990, OIKOS, V${at + 1}, P1, DOI 10.9999/${at + 1}`);
+  const record = (name, lines) => `PT J\nTI ${name}\nPY 2020\nCR ${lines.join('\n   ')}\nER\n`;
+  await writeFile(join(home, 'wos.txt'), record('Counting eels', cited.slice(0, 2)) + record('Crabs', cited.slice(2)));
+  await runCli(['ingest', 'wos.txt'], { home });
+  const env = { ...mock.env, STEMMA_OFFLINE: '0', STEMMA_HOME: home, NODE_OPTIONS };
+
+  const { stderr } = await runCli(['plan', 'Counting eels'], { home });
+  const command = /stemma (fetch-titles .*)/
+    .exec(stderr)[1]
+    .match(/"[^"]+"|\S+/g)
+    .map((word) => word.replaceAll('"', ''));
+  expect((await runCli(command, { home, env })).stdout).toContain('Found the records of 2 of 2');
+  expect(await runCli(['plan', 'Counting eels'], { home })).toMatchObject({
+    stderr: '',
+    stdout: expect.stringContaining(works[0].display_name),
+  });
+
+  const call = await assistant(env);
+  expect((await call('fetch_titles', { papers: ['Lund 1990'] })).answer.titles).toEqual({ asked: 1, found: 1 });
+
+  const server = startCli(['serve', '--port', '0'], { home, env });
+  onTestFinished(() => new Promise((resolve) => server.once('close', resolve).kill()));
+  const url = await servedAt(server);
+  const body = JSON.stringify({ ids: ['10.9999/3', '10.9999/4'] });
+  const posted = await fetch(`${url}api/fetch-titles`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body,
+  });
+  const events = await (await fetch(`${url}api/jobs/${(await posted.json()).id}/events`)).text();
+  expect(events).toContain('"titles":{"asked":1,"found":1}');
 });

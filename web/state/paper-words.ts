@@ -1,6 +1,7 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { nameInTitle } from '../../graph/model/paper-label.ts';
+import { identifierLinks, webAddress } from '../../graph/model/paper-links.ts';
 import { printNumber } from '../../graph/model/print-number.ts';
 import type { Paper, PaperDetails, Plan } from '../api/client.ts';
 
@@ -54,40 +55,7 @@ export function factsLine({
   return [retracted === true ? 'Retracted' : '', ...facts].filter(Boolean).join(' · ');
 }
 
-export interface OutsideLink {
-  readonly label: string;
-  readonly text: string;
-  readonly href: string;
-}
-
-const resolvers: Readonly<Record<string, { readonly label: string; readonly address: string }>> = {
-  doi: { label: 'DOI', address: 'https://doi.org/' },
-  arxiv: { label: 'arXiv', address: 'https://arxiv.org/abs/' },
-  openalex: { label: 'OpenAlex', address: 'https://openalex.org/' },
-  s2: { label: 'Semantic Scholar', address: 'https://www.semanticscholar.org/paper/' },
-  corpusid: { label: 'Semantic Scholar', address: 'https://api.semanticscholar.org/CorpusID:' },
-  dblp: { label: 'DBLP', address: 'https://dblp.org/rec/' },
-  acm: { label: 'ACM', address: 'https://dl.acm.org/citation.cfm?id=' },
-  pmid: { label: 'PubMed', address: 'https://pubmed.ncbi.nlm.nih.gov/' },
-  pmcid: { label: 'PubMed Central', address: 'https://www.ncbi.nlm.nih.gov/pmc/articles/' },
-  openreview: { label: 'OpenReview', address: 'https://openreview.net/forum?id=' },
-  acl: { label: 'ACL Anthology', address: 'https://aclanthology.org/' },
-};
-
-/** Where the paper can be looked up. Slashes stay, all else that an address could trip over is encoded. */
-export function identifierLinks(identifiers: Paper['identifiers']): OutsideLink[] {
-  return Object.entries(identifiers).flatMap(([scheme, value]) => {
-    const resolver = resolvers[scheme];
-    if (resolver === undefined || value === undefined) return [];
-    const path = encodeURIComponent(value).replaceAll('%2F', '/');
-    return [{ label: resolver.label, text: value, href: resolver.address + path }];
-  });
-}
-
-/** The address when a browser may be sent there, else null: lists and records may say `javascript:`. */
-export function webAddress(url: string | null): string | null {
-  return url !== null && /^https?:\/\//i.test(url) && URL.canParse(url) ? url : null;
-}
+export { identifierLinks, type OutsideLink, webAddress } from '../../graph/model/paper-links.ts';
 
 /** Addresses of the text, best first, without those that its identifiers lead to anyway. */
 export function readingAddresses({ read = [], url, identifiers }: Pick<PaperDetails, 'read' | 'url' | 'identifiers'>) {

@@ -1,14 +1,14 @@
 /** A study plan, by stages. */
-import { describePaper, type Plan, planRows, weekAndHours } from '../../../graph/index.ts';
+import { describePaper, type Plan, planRows, totalHours, weekAndHours } from '../../../graph/index.ts';
 import { withOpening } from './opening.ts';
 
 export function planInWords(plan: Plan): string {
-  const { goal, hours, stages, weeks, left } = plan;
-  const lines = [`${goal.text}: about ${hours} hours of reading`];
+  const { goal, stages, weeks, left } = plan;
+  const lines = [`${goal.text}: about ${totalHours(plan)} hours of reading`];
   for (const stage of stages) {
     lines.push('', stage.title);
     for (const row of planRows(stage, weeks)) {
-      lines.push(`  ${row.name}, ${weekAndHours(row)} h`, `      ${row.why}`);
+      lines.push(`  ${row.name}${weekAndHours(row)}`, `      ${row.why}`);
       if (row.url !== undefined) lines.push(`      ${row.url}`);
       for (const { text, url } of row.companions) lines.push(`      also: ${text} ${url}`);
     }

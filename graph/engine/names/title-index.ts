@@ -2,7 +2,7 @@
 import type { Subject } from '../../answers/study.ts';
 import { knownWords, papersWithWords } from '../../lineage/facts/title-words.ts';
 import { standingFor } from '../../lineage/study/topic-choice.ts';
-import type { TopicFit } from '../../lineage/topics/topic-fit.ts';
+import { minOnTopic, type TopicFit } from '../../lineage/topics/topic-fit.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -16,7 +16,7 @@ export interface FoundTopic extends TopicFit {
   /** Ids of the papers that match best. */
   readonly best: (count: number) => readonly string[];
   /** Ranks its papers, which takes longer than finding them. */
-  readonly papers: () => Promise<Pick<Subject, 'papers' | 'keyWorks'>>;
+  readonly papers: () => Promise<Pick<Subject, 'papers' | 'keyWorks' | 'thin' | 'onTopic'>>;
 }
 
 export interface TitleIndex {
@@ -87,7 +87,12 @@ async function findTopic({ graph, facts: factsOf }: LoadedGraph, text: string): 
   const idsOf = (papers: readonly number[]): string[] => papers.map((paper) => graph.ids.at(paper));
   const papers = async () => {
     const key = members.length > fewMembers ? standingFor(graph, facts, topic) : [];
-    return { papers: idsOf([...new Set([...key, ...members])]), ...(key.length > 0 ? { keyWorks: key.length } : {}) };
+    const onTopic = Math.floor(topic.mentions);
+    return {
+      papers: idsOf([...new Set([...key, ...members])]),
+      ...(key.length > 0 ? { keyWorks: key.length } : {}),
+      ...(topic.isCurated || onTopic >= minOnTopic ? {} : { thin: true as const, onTopic }),
+    };
   };
   const { mentions, fit, isCurated } = topic;
   const best = (count: number) => idsOf(members.slice(0, count));

@@ -1,5 +1,6 @@
 import type { Paper } from '../../answers/paper.ts';
 import type { PaperCounts, ReaderNotes, StoredPaper } from '../../model/paper.ts';
+import { addressOf } from '../../model/paper-links.ts';
 import { summaryOf } from '../../model/summary.ts';
 
 /** What helps a reader to decide; the number of words only counts in plans. */
@@ -16,6 +17,7 @@ function notesOf({ topics, level, pages, read }: ReaderNotes = {}): Pick<Paper, 
 export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
   const worldwide = stored.reportedCitationCount;
   const shortName = stored.shortNames[0];
+  const address = addressOf(stored);
   return {
     id: stored.id,
     title: stored.title,
@@ -30,7 +32,7 @@ export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
     referencesStatus: stored.referencesStatus,
     counts: worldwide === undefined ? counts : { ...counts, worldwide },
     ...summaryOf(stored),
-    ...notesOf(stored.notes),
+    ...notesOf({ ...(address === null ? {} : { read: [address] }), ...stored.notes }),
     ...(stored.retracted === true ? { retracted: true } : {}),
   };
 }

@@ -94,22 +94,25 @@ function bestCuts(length: number, most: number, worth: (from: number, to: number
 
 const wordsPerMinute = { 1: 110, 2: 70, 3: 50 } as const;
 const wordsPerPage = 800;
-const usualWords = 9000;
 
 /** In pages. */
 const longestRead = 60;
-const hoursToConsult = 2;
+/** For a paper of unknown length, and for looking things up in a book. */
+const usualHours = 2;
 
 /** Whether it is a book, or as long as one. A plan gives time to look things up in it, not to read it through. */
 export function isConsulted(facts: Pick<PaperFacts, 'notes' | 'pages' | 'roles'>, paper: number): boolean {
   return hasRole(facts, paper, 'book') || (pagesOf(facts, paper) ?? 0) > longestRead;
 }
 
+export function hasKnownLength(facts: Pick<PaperFacts, 'notes' | 'pages'>, paper: number): boolean {
+  return (facts.notes.get(paper)?.words ?? pagesOf(facts, paper)) !== undefined;
+}
+
 /** Hours to read a paper so that it can be explained, in quarters. */
 export function studyHours(facts: Pick<PaperFacts, 'notes' | 'pages' | 'roles'>, paper: number): number {
-  if (isConsulted(facts, paper)) return hoursToConsult;
+  if (isConsulted(facts, paper) || !hasKnownLength(facts, paper)) return usualHours;
   const { words, level = 2 } = facts.notes.get(paper) ?? {};
-  const pages = pagesOf(facts, paper);
-  const length = words ?? (pages === undefined ? usualWords : pages * wordsPerPage);
+  const length = words ?? pagesOf(facts, paper)! * wordsPerPage;
   return Math.max(0.25, Math.round((4 * length) / wordsPerMinute[level] / 60) / 4);
 }

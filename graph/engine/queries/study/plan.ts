@@ -10,7 +10,14 @@ import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { withFoundations } from '../../../lineage/study/paper-foundations.ts';
 import { planTree, stageTrees } from '../../../lineage/study/plan-tree.ts';
 import { papersBeforeGoal, type StudyPaper } from '../../../lineage/study/study-choice.ts';
-import { isConsulted, isNeeded, studyHours, studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
+import {
+  hasKnownLength,
+  isConsulted,
+  isNeeded,
+  studyHours,
+  studyOrder,
+  studyStages,
+} from '../../../lineage/study/study-order.ts';
 import { affordable, evenWeeks, type StudyTime, studyWeeks } from '../../../lineage/study/study-weeks.ts';
 import { ofTopic, papersOfTopic, type TopicOptions } from '../../../lineage/study/topic-choice.ts';
 import { labelOf } from '../../../model/paper-label.ts';
@@ -105,6 +112,7 @@ export async function planFor(
   const toEntry = async (paper: number) => ({
     paper: papers.paper(paper),
     hours: hoursOf(paper),
+    ...(hasKnownLength(facts, paper) ? {} : { lengthUnknown: true as const }),
     why: reasons.of(paper),
     ...(isConsulted(facts, paper) ? { consult: true as const } : {}),
     needs: papers.ids(needs.get(paper)!),
@@ -130,7 +138,10 @@ export async function planFor(
       papers: papers.ids(week.filter((item) => typeof item === 'number')),
       hours: sumOf(week, hoursOf),
     })),
-    left: left.map((paper) => ({ paper: papers.paper(paper), why: `No time for it: about ${hoursOf(paper)} hours.` })),
+    left: left.map((paper) => ({
+      paper: papers.paper(paper),
+      why: `No time for it${hasKnownLength(facts, paper) ? `: about ${hoursOf(paper)} hours` : ''}.`,
+    })),
     completeness: completenessOf(whole.map((paper) => papers.paper(paper))),
     ...scopeIfAny(loaded),
   };

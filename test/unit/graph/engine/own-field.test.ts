@@ -37,6 +37,27 @@ describe('a plan', () => {
     expect(idsOf(rows)).not.toContain('x:manual');
   });
 
+  it('prints no hours for a paper of unknown length, and links every paper that has an identifier', async () => {
+    const engine = await engineOn([
+      { id: 'x:old', title: 'Pears', year: 1990, identifiers: { pmid: '7' }, url: 'javascript:alert(1)' },
+      { id: 'x:timed', title: 'Plums', year: 1991, print: { pages: '1-7' }, url: 'https://plums.example/1.pdf' },
+      {
+        id: 'x:goal',
+        title: 'Quince',
+        cites: ['x:old', 'x:timed'],
+        identifiers: { doi: '10.9999/a#b' },
+        url: 'https://www.scopus.com/inward/record.uri?eid=1',
+      },
+    ]);
+    const markdown = planMarkdown(await planOf(engine, 'x:goal'));
+    expect(markdown).toContain('About 5 hours.');
+    expect(markdown.match(/\(https.*/g)).toEqual([
+      '(https://pubmed.ncbi.nlm.nih.gov/7)',
+      '(https://plums.example/1.pdf), 1.25 hours',
+      '(https://doi.org/10.9999/a%23b)',
+    ]);
+  });
+
   it('falls back on references without a record, but not on web pages', async () => {
     const engine = await engineOn([
       { id: 'x:paper', status: 'stub', year: 1990, authors: [{ name: 'Ann Lee' }] },
@@ -72,7 +93,7 @@ describe('a plan', () => {
 
 describe('a course', () => {
   const sections = ['Soil', 'Pests', 'Pruning', 'Getting started'];
-  const papers = many(25, 'p', (at) => ({ reportedCitationCount: 1000 - 40 * at }));
+  const papers = many(25, 'p', (at) => ({ reportedCitationCount: 1000 - 40 * at, print: { pages: '1-12' } }));
   const talk = { url: 'https://talks.example/1', role: 'talk', text: 'Slugs at night' };
   const entries = [
     ...papers.map(({ id }, at) => listLine(at + 1, [id], { section: [sections[Math.floor(at / 8)]] })),
