@@ -30,14 +30,13 @@ export class StringList {
   }
 
   /** Compares string `a` with string `b` of `other` by code points. */
-  compare(a: number, b: number, other: StringList = this): number {
+  compare(a: number, b: number): number {
     const { text } = this;
-    const otherText = other.text;
     const endOfA = this.starts[a + 1]!;
-    const endOfB = other.starts[b + 1]!;
+    const endOfB = this.starts[b + 1]!;
     let i = this.starts[a]!;
-    let j = other.starts[b]!;
-    for (; i < endOfA && j < endOfB; i++, j++) if (text[i] !== otherText[j]) return text[i]! - otherText[j]!;
+    let j = this.starts[b]!;
+    for (; i < endOfA && j < endOfB; i++, j++) if (text[i] !== text[j]) return text[i]! - text[j]!;
     return endOfA - i - (endOfB - j);
   }
 

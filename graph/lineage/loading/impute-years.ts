@@ -19,7 +19,7 @@ export function imputeYears(years: Int16Array, references: CompressedRows): Int1
  * The smaller of the 95th percentile of the years of a paper's references and the 5th of the years of its citers (one alone
  * where the other is missing), or `unknownYear` when no neighbour has one.
  */
-export function imputedYear(years: Int16Array, references: Uint32Array, citers: Uint32Array): number {
+function imputedYear(years: Int16Array, references: Uint32Array, citers: Uint32Array): number {
   const low = percentile(years, references, 0.95);
   const high = percentile(years, citers, 0.05);
   return low === unknownYear ? high : high === unknownYear ? low : Math.min(low, high);
