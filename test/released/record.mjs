@@ -4,6 +4,7 @@
  *   STEMMA_TEST_NEO4J_URL=… STEMMA_TEST_NEO4J_PASSWORD=… node test/released/record.mjs BUILT_CHECKOUT NAME
  *
  * It empties that Neo4j database. Record a release once; never edit its fixtures to make a test pass.
+ * With `exports` after NAME, it records only the home of made-up database exports, and needs no Neo4j.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -18,7 +19,7 @@ import neo4j from 'neo4j-driver';
 import { dumpDatabase, resetDatabase } from './neo4j-dump.mjs';
 import { helpFacts, shapeOf } from './shapes.mjs';
 
-const [checkout, name] = process.argv.slice(2);
+const [checkout, name, only] = process.argv.slice(2);
 const main = resolve(checkout, 'dist/cli/main.js');
 const fixtures = join(import.meta.dirname, '../fixtures/releases');
 const { STEMMA_TEST_NEO4J_URL: url, STEMMA_TEST_NEO4J_PASSWORD: password } = process.env;
@@ -45,6 +46,12 @@ const script = [
   'review seminar --apply --json',
   'resolve lines.txt --json',
   'check coast.md --format json',
+  'most-cited --json',
+  'ask most cited papers in coast --json',
+  'story coast --json',
+  'authors coast --json',
+  'lineage 10.1000/root --json',
+  'read own.bib --json',
   'ingest lines.txt --plan --json --sources opencitations unpaywall',
   'ingest lines.txt --plan --json --sources openalex dblp',
   'ingest coast.md --bibliography papers.jsonl --json',
@@ -161,6 +168,19 @@ function save(file, value) {
   mkdirSync(join(fixtures, name), { recursive: true });
   writeFileSync(join(fixtures, name, `${file}.json.gz`), gzipSync(JSON.stringify(value, null, 1), { level: 9 }));
 }
+
+/** A home of the exports that the release can read, with what it writes of them. */
+function recordExports() {
+  const home = newHome();
+  const read = readdirSync(join(fixtures, 'inputs/exports'))
+    .map((file) => `exports/${file}`)
+    .filter((file) => home.attempt(`ingest ${file}`).status === 0);
+  const [exported, bibtex] = [JSON.parse(home.run('export --all --format csl-json')), home.run('export --all')];
+  save('exports', { read, exported, bibtex, files: storedFiles(home) });
+}
+
+recordExports();
+if (only === 'exports') process.exit();
 
 const home = newHome();
 const { openapi, shown } = await fill(home);
