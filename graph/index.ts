@@ -1,17 +1,6 @@
 /** The one door to the graph for ingest, server and command line. */
 
-export {
-  bounds,
-  clustersDefaults,
-  compareDefaults,
-  fieldDefaults,
-  lineageDefaults,
-  mainPathDefaults,
-  pathsDefaults,
-  prerequisitesDefaults,
-  similarDefaults,
-  stemmaDefaults,
-} from './answers/bounds.ts';
+export { bounds } from './answers/bounds.ts';
 export type { Cluster, ClustersAnswer, ClustersQuery } from './answers/clusters.ts';
 export type { AuthorsAnswer, Comparison, SystemsAnswer } from './answers/comparison.ts';
 export type { FieldAnswer, Lineage, LineageQuery, StemmaAnswer } from './answers/lineage.ts';
@@ -34,14 +23,18 @@ export {
   type SaidQuestion,
   understandText,
 } from './catalog/ask.ts';
-export type { Engine, EngineOptions } from './engine/engine.ts';
+export {
+  fieldDefaults,
+  openQuestionEngine as openEngine,
+  type QuestionEngine as Engine,
+} from './catalog/question-engine.ts';
+export type { EngineOptions } from './engine/engine.ts';
 export type { Bibliography, OwnReference } from './engine/library-view.ts';
 export { nextTurn } from './engine/memory/next-turn.ts';
 export { defaultMaxCitations, type ScopeLimits } from './engine/memory/scope.ts';
 export { VersionCache } from './engine/memory/version-cache.ts';
 export { namedPaper } from './engine/named-paper.ts';
 export { typicalPaper } from './engine/names/topic-papers.ts';
-export { openEngine } from './engine/open-engine.ts';
 export type { GivenList } from './engine/queries/compare/compare-lists.ts';
 export { limitRule } from './engine/queries/lineage.ts';
 export type { NeighboursQuery } from './engine/queries/neighbours.ts';

@@ -25,6 +25,15 @@ export function definitionOf(kind: Kind): QuestionDefinition {
   return questions[name];
 }
 
+/** How the answer of a kind names its papers. */
+export function papersOf(kind: Question['ask']): Pick<QuestionDefinition, 'papers' | 'roots'> {
+  if (kind !== 'paper') return definitionOf(kind);
+  return {
+    papers: (answer: PapersAnswer) =>
+      'system' in answer ? questions.systems.papers(answer) : 'items' in answer ? answer.items : [answer.id],
+  };
+}
+
 type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'by' | 'list' | 'limit'>;
 
 /** Papers shown of a topic or an author, and of a narrowed answer, unless the question says how many. */
@@ -81,7 +90,7 @@ const adapters: { readonly [A in Question['ask']]?: Adapter<A> } = {
     return { ...(await handle({ of: { ...of, kind: 'section', papers } })), of };
   },
   paper: async ({ of, ...more }, _, engine, signal) => {
-    if (of.system !== undefined) return engine.systems(of, signal);
+    if (of.system !== undefined) return questions.systems.handle({ of }, questionContext(engine, signal));
     if (of.papers.length === 1 && of.kind !== 'author') return engine.paper(of.papers[0]!);
     const keep = (await narrowedBy(engine, more)) ?? (() => true);
     const papers = (await engine.storedPapers(of.papers)).filter(keep).slice(0, more.limit ?? usualPapers);

@@ -2,7 +2,10 @@
 import { z } from 'zod';
 import type { Answer } from '../answers/answer.ts';
 import type { Subject } from '../answers/study.ts';
-import type { Engine } from '../engine/engine.ts';
+import type { Engine, QueryContext } from '../engine/engine.ts';
+import type { Need } from '../engine/memory/graph-holder.ts';
+import type { LoadedGraph } from '../engine/memory/loaded-graph.ts';
+import type { GraphStore } from '../store/graph-store.ts';
 
 export type Shape = Readonly<Record<string, z.ZodType>>;
 
@@ -19,6 +22,30 @@ export interface Dialect {
   readonly defaults?: Readonly<Record<string, unknown>>;
 }
 
+/** How a query, whose names are resolved, is answered from the graph. */
+export interface QueryDefinition<Query, Defaults, Output> {
+  readonly defaults: Defaults;
+  run(store: GraphStore, loaded: LoadedGraph, query: Query, context: QueryContext): Promise<Output>;
+  /** What to load of a graph that is too large for memory, or why the query is refused there. */
+  needs(query: NoInfer<Query>): Need;
+}
+
+/** A query that may leave out what has a default. */
+export type Given<Query, Defaults> = Omit<Query, keyof Defaults> & Partial<Query>;
+
+export async function runQuery<Query, Defaults, Output>(
+  engine: Engine,
+  { defaults, needs, run }: QueryDefinition<Query, Defaults, Output>,
+  given: NoInfer<Given<Query, Defaults>>,
+  signal?: AbortSignal,
+): Promise<Output> {
+  const query = { ...defaults, ...given } as Query;
+  return engine.onGraph(needs(query), (loaded, context) => run(engine.store, loaded, query, context), signal);
+}
+
+/** A paper of an answer: its id, itself, or an item that has it. */
+export type NamedPaper = string | { readonly id: string } | { readonly paper: { readonly id: string } };
+
 export interface QuestionDefinition<Input = Record<string, unknown>, Output = object> {
   readonly summary: string;
   readonly parameters: Shape;
@@ -26,6 +53,10 @@ export interface QuestionDefinition<Input = Record<string, unknown>, Output = ob
   conflict?(input: Input): { readonly parameter: string; readonly message: string } | null;
   readonly answer: z.ZodType;
   handle(input: Input, context: QuestionContext): Promise<Output>;
+  /** The papers that the answer found, for exports; its reasons may name others. */
+  papers(answer: Output): readonly NamedPaper[];
+  /** The papers asked about, where the answer is what builds on them, comes before them or is like them. */
+  roots?(answer: Output): readonly NamedPaper[];
   /** The question in words. @param subjects as `handle` resolved them, in order */
   say(input: Input, ...subjects: Subject[]): string;
   /** A request that has an answer in the demo; its path is the route. */
@@ -35,13 +66,45 @@ export interface QuestionDefinition<Input = Record<string, unknown>, Output = ob
   readonly tool?: Dialect;
 }
 
-/** Infers the types of the handler from the schemas. */
-export function defineQuestion<P extends Shape, A extends z.ZodType>(
-  definition: { readonly parameters: P; readonly answer: A } & NoInfer<
-    Omit<QuestionDefinition<z.output<z.ZodObject<P>>, Answer<A>>, 'parameters' | 'answer'>
-  >,
-): Omit<QuestionDefinition<z.output<z.ZodObject<P>>, Answer<A>>, 'parameters'> & { readonly parameters: P } {
-  return definition;
+type WithDefaults<P extends Shape, Defaults> = {
+  [K in keyof P]: K extends keyof Defaults ? z.ZodDefault<P[K]> : P[K];
+};
+type Described<P extends Shape, A extends z.ZodType> = Omit<
+  QuestionDefinition<z.output<z.ZodObject<P>>, Answer<A>>,
+  'parameters'
+>;
+
+/**
+ * Infers the types from the schemas and from `run`, and gives each parameter the default of its name.
+ * `resolve` turns the parameters into the query: names become subjects or ids.
+ */
+export function defineQuestion<P extends Shape, A extends z.ZodType, Query, const Defaults extends object>(
+  definition: { readonly parameters: P; readonly answer: A } & QueryDefinition<Query, Defaults, NoInfer<Answer<A>>> &
+    NoInfer<
+      Omit<Described<P, A>, 'answer' | 'handle'> & {
+        resolve(input: z.output<z.ZodObject<P>>, context: QuestionContext): Promise<Given<Query, Defaults>>;
+      }
+    >,
+): Described<P, A> & QueryDefinition<Query, Defaults, Answer<A>> & { readonly parameters: WithDefaults<P, Defaults> } {
+  return {
+    ...definition,
+    parameters: withDefaults(definition.parameters, definition.defaults) as WithDefaults<P, Defaults>,
+    handle: async (input, context) =>
+      runQuery<Query, Defaults, Answer<A>>(
+        context.engine,
+        definition,
+        await definition.resolve(input, context),
+        context.signal,
+      ),
+  };
+}
+
+function withDefaults(parameters: Shape, defaults: object): Shape {
+  const given = Object.entries(defaults).flatMap(([name, value]) => {
+    const field = parameters[name];
+    return field === undefined ? [] : [[name, field.default(value).describe(field.description ?? '')]];
+  });
+  return { ...parameters, ...Object.fromEntries(given) };
 }
 
 /** The schema of a question's input, in the names and with the defaults of a dialect. */
@@ -49,9 +112,9 @@ export function inputSchema(
   { parameters, conflict }: Pick<QuestionDefinition, 'parameters' | 'conflict'>,
   { names = {}, defaults = {} }: Dialect = {},
 ): z.ZodObject {
-  const fields = Object.entries(parameters).map(([name, field]) => [
+  const fields = Object.entries(withDefaults(parameters, defaults)).map(([name, field]) => [
     names[name] ?? name,
-    name in defaults ? field.default(defaults[name]).describe(field.description ?? '') : field,
+    field,
   ]);
   return z.strictObject(Object.fromEntries(fields)).superRefine((input, context) => {
     const found = conflict?.(withOwnNames(input, { names }));

@@ -1,18 +1,8 @@
-/**
- * What can be asked of a graph. Web, command line and HTTP all ask here and so get the same answer to the same question;
- * `open-engine.ts` makes one.
- */
+/** Holds a graph and finds its papers and names. `graph/catalog` defines the questions that it answers. */
 import type { ClustersAnswer, ClustersQuery } from '../answers/clusters.ts';
-import type { AuthorsAnswer, Comparison, SystemsAnswer } from '../answers/comparison.ts';
-import type { FieldAnswer, FieldQuery, Lineage, LineageQuery, StemmaAnswer } from '../answers/lineage.ts';
 import type { ComparedLists, ListAnswer } from '../answers/list.ts';
-import type { MostCitedAnswer, MostCitedQuery } from '../answers/most-cited.ts';
 import type { Neighbour, Paper, PaperDetails, Statement, Subgraph } from '../answers/paper.ts';
-import type { MainPathAnswer, MainPathQuery, PathsAnswer, PathsQuery } from '../answers/paths.ts';
-import type { PrerequisitesAnswer, PrerequisitesQuery, SimilarAnswer } from '../answers/reading.ts';
-import type { ReadingOrderAnswer } from '../answers/reading-order.ts';
-import type { Story } from '../answers/story.ts';
-import type { Plan, Subject } from '../answers/study.ts';
+import type { Subject } from '../answers/study.ts';
 import type { NeighbourDirection } from '../model/citation.ts';
 import type { Concept } from '../model/concept.ts';
 import type { ListSummary } from '../model/reading-list.ts';
@@ -22,14 +12,13 @@ import type { ReadOptions } from '../questions/read-question.ts';
 import type { Understanding } from '../questions/understand.ts';
 import type { CountedPaper, GraphStore, Page } from '../store/graph-store.ts';
 import type { Bibliography, CitationKeys, LibraryView, VersionEvidence } from './library-view.ts';
+import type { Need } from './memory/graph-holder.ts';
+import type { LoadedGraph } from './memory/loaded-graph.ts';
 import type { ScopeLimits } from './memory/scope.ts';
-import type { CompareQuery } from './queries/compare/compare.ts';
+import type { KnownConcepts } from './names/known-concepts.ts';
 import type { CompareListsQuery } from './queries/compare/compare-lists.ts';
-import type { AskedLineage } from './queries/lineage.ts';
 import type { NeighboursQuery } from './queries/neighbours.ts';
 import type { Stats } from './queries/stats.ts';
-import type { StemmaQuery } from './queries/stemma.ts';
-import type { PlanQuery } from './queries/study/plan.ts';
 import type { TopicQuestions } from './queries/study/stage-titles.ts';
 
 export type Opened<A> = A & { readonly opening?: readonly Statement[] };
@@ -63,6 +52,19 @@ export interface EngineOptions {
   readonly clusterElsewhere?: (query: ClustersQuery, signal: AbortSignal) => Promise<ClustersAnswer> | null;
 }
 
+/** What a query can use besides the store and the arrays. */
+export interface QueryContext extends Pick<Engine, 'withOpening'> {
+  readonly signal: AbortSignal | undefined;
+  readonly topicQuestions: TopicQuestions | undefined;
+  /** Those that have papers in this graph. */
+  systems(): Promise<readonly System[]>;
+  concepts(): Promise<KnownConcepts>;
+  /** Keeps a costly answer until the graph changes. `make` gets a signal that is aborted when nobody waits any more. */
+  cached<A>(key: object, make: (abandoned: AbortSignal) => Promise<A>): Promise<A>;
+  /** Finds clusters one query at a time, in another process where there is one. */
+  clusters(loaded: LoadedGraph, query: ClustersQuery, signal: AbortSignal | undefined): Promise<ClustersAnswer>;
+}
+
 /**
  * Every `id` may be ours, an alias, a DOI or an arXiv id in any usual spelling; an unknown one throws `not-found`. Aborting a
  * `signal` ends the work on a question at its next step; the answer then rejects with the signal's reason.
@@ -82,54 +84,21 @@ export interface Engine {
   storedPapers(ids: readonly string[]): Promise<readonly CountedPaper[]>;
   search(query: string, limit: number): Promise<readonly Paper[]>;
   neighbours(id: string, direction: NeighbourDirection, options: NeighboursQuery): Promise<Page<Neighbour>>;
-  lineage(
-    query: Pick<AskedLineage, 'ids' | 'direction' | 'from' | 'to' | 'about' | 'only'> &
-      Partial<Pick<LineageQuery, 'depth' | 'limit'>>,
-    signal?: AbortSignal,
-  ): Promise<Lineage>;
-  /** The family tree of an answer. */
-  stemma(
-    query: Pick<StemmaQuery, 'ids' | 'direction' | 'from' | 'to' | 'about'> &
-      Partial<Pick<StemmaQuery, 'depth' | 'limit' | 'open' | 'passing'>>,
-    signal?: AbortSignal,
-  ): Promise<StemmaAnswer>;
-  /** The whole collection on one picture: reading lists first, then the most cited. */
-  field(query?: Partial<FieldQuery>, signal?: AbortSignal): Promise<FieldAnswer>;
   subgraph(ids: readonly string[]): Promise<Subgraph>;
-  /** What to read before a paper or topic, and why. */
-  prerequisites(
-    query: Pick<PrerequisitesQuery, 'of'> & Partial<PrerequisitesQuery>,
-    signal?: AbortSignal,
-  ): Promise<PrerequisitesAnswer>;
   /** What the words may mean, the likeliest first; words that mean nothing here throw `not-found`. */
   subjects(text: string, signal?: AbortSignal): Promise<readonly [Subject, ...Subject[]]>;
   /** The same with the weight of each meaning; empty for words that mean nothing here. */
   meanings(text: string): Promise<readonly Meaning[]>;
   /** The typed question behind a question in words, with its names resolved in this graph. */
   understand(text: string, options: ReadOptions, signal?: AbortSignal): Promise<Understanding>;
-  /** What to read to understand a paper or topic, in stages and weeks, and why. */
-  plan(query: PlanQuery, signal?: AbortSignal): Promise<Plan>;
-  /** Some papers, each after those of them that it builds on. */
-  readingOrder(query: ReadingOrderAnswer['query'], signal?: AbortSignal): Promise<ReadingOrderAnswer>;
-  /** What two subjects share, and where they part. */
-  compare(query: Pick<CompareQuery, 'of' | 'and'> & Partial<CompareQuery>, signal?: AbortSignal): Promise<Comparison>;
-  /** What people run that was built on it. */
-  systems(of: Subject, signal?: AbortSignal): Promise<SystemsAnswer>;
-  /** Who shaped it. */
-  authors(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<AuthorsAnswer>;
-  /** The works that the papers of the graph, or of a subject, cite most. */
-  mostCited(query?: Partial<MostCitedQuery>, signal?: AbortSignal): Promise<MostCitedAnswer>;
-  /** Papers like one, or like those of a topic. */
-  similar(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<SimilarAnswer>;
-  /** How one paper led to another. */
-  paths(query: Pick<PathsQuery, 'from' | 'to'> & Partial<PathsQuery>, signal?: AbortSignal): Promise<PathsAnswer>;
-  /** How a subject developed, in about a dozen papers. */
-  story(query: { readonly of: Subject; readonly limit?: number }, signal?: AbortSignal): Promise<Story>;
+  /** Answers from the graph's arrays, or from the part that `need` describes; again if the store changes meanwhile. */
+  onGraph<A>(
+    need: Need,
+    answer: (loaded: LoadedGraph, context: QueryContext) => Promise<A>,
+    signal?: AbortSignal,
+  ): Promise<A>;
   /** Adds to an answer what its subjects are, where that is known. */
   withOpening<A extends object>(answer: A, subjects: readonly Subject[]): Promise<Opened<A>>;
-  mainPath(query?: Partial<MainPathQuery>, signal?: AbortSignal): Promise<MainPathAnswer>;
-  /** Which subjects the graph, or one subject, falls into. Those of the graph are kept until it changes. */
-  clusters(query?: Partial<ClustersQuery>, signal?: AbortSignal): Promise<ClustersAnswer>;
   lists(): Promise<readonly ListSummary[]>;
   list(id: string): Promise<ListAnswer>;
   stats(): Promise<Stats>;

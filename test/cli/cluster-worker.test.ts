@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readConfig } from '../../app/config.ts';
-import { type ClustersAnswer, clustersDefaults, openEngine, openStore } from '../../graph/index.ts';
+import { topicsQuestion } from '../../graph/catalog/overview-questions.ts';
+import { type ClustersAnswer, openEngine, openStore } from '../../graph/index.ts';
 import { smallGraph } from '../unit/graph/engine/small-graph.ts';
 
 interface Worker {
@@ -33,7 +34,7 @@ const { signal } = new AbortController();
 describe('the process that finds clusters', () => {
   it('gives what the engine finds by itself', async () => {
     const home = await homeWithGraph();
-    const query = { ...clustersDefaults, smallest: 1 };
+    const query = { ...topicsQuestion.defaults, smallest: 1 };
     const found = await (await workerOn(home)).cluster(query, signal);
     const engine = openEngine({ store: await openStore(join(home, 'stemma.db')) });
     onTestFinished(() => engine.close());
@@ -44,13 +45,13 @@ describe('the process that finds clusters', () => {
   it('says that it failed where there is no graph', async () => {
     const home = mkdtempSync(join(tmpdir(), 'stemma-worker-'));
     onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-    await expect((await workerOn(home)).cluster(clustersDefaults, signal)).rejects.toThrow();
+    await expect((await workerOn(home)).cluster(topicsQuestion.defaults, signal)).rejects.toThrow();
   });
 
   it('ends when nobody waits for its answer any more', async () => {
     const worker = await workerOn(await homeWithGraph());
     const client = new AbortController();
-    const answer = worker.cluster(clustersDefaults, client.signal);
+    const answer = worker.cluster(topicsQuestion.defaults, client.signal);
     client.abort();
     await expect(answer).rejects.toThrow(/ended/);
   });
@@ -58,6 +59,6 @@ describe('the process that finds clusters', () => {
   it('is not started after the end', async () => {
     const worker = await workerOn(await homeWithGraph());
     await worker.close();
-    expect(worker.cluster(clustersDefaults, signal)).toBeNull();
+    expect(worker.cluster(topicsQuestion.defaults, signal)).toBeNull();
   });
 });

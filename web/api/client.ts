@@ -62,7 +62,8 @@ export type Understood =
       readonly topic?: string;
       readonly papers: readonly Paper[];
     };
-export type Answered = SaidQuestion & { readonly answer: ServerAnswered['answer'] };
+export type Answered<A extends Ask = Ask> = SaidQuestion & Pick<ServerAnswered<A>, 'question' | 'answer'>;
+export type Ask = SaidQuestion['question']['ask'];
 
 export interface StemmaQuestion {
   readonly ids: readonly string[];

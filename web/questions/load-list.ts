@@ -6,11 +6,11 @@ import { summaryInList } from '../../graph/model/summary.ts';
 import type {
   Answered,
   Api,
+  Ask,
   Cluster,
   ComparedLists,
   ListSummary,
   ListWithEntries,
-  MostCitedAnswer,
   Paper,
   SystemsAnswer,
 } from '../api/client.ts';
@@ -123,58 +123,51 @@ function group(papers: readonly Paper[], title: string | null = null): PaperGrou
   return { title, papers: papers.map((paper) => ({ paper, says: summaryInList(paper) ?? null })) };
 }
 
-/** Answers have several shapes; each names its papers in its own way. */
-function answerGroups({ question, said, answer }: Answered): PaperGroups {
-  const named = {
-    name: said.replace(/\?$/, ''),
-    ...nothingElse,
-    about: ('of' in question && question.of?.papers) || [],
-    opening: 'opening' in answer ? answer.opening : undefined,
-    topic: question.ask === 'paper' && question.of.kind === 'topic' ? question.of.text : null,
-  };
-  if ('prerequisites' in answer) {
-    const papers = answer.prerequisites.map(({ paper, says }) => ({ paper, says: says === '' ? null : says }));
-    return { ...named, groups: [{ title: null, papers }] };
-  }
-  if ('clusters' in answer) {
-    return { ...named, groups: answer.clusters.map((each) => group(each.keyPapers, clusterName(each))) };
-  }
-  if ('stages' in answer) {
-    const groups = answer.stages.map(({ title, papers }) => ({
+type Shown = Pick<PaperGroups, 'groups'> & Partial<PaperGroups>;
+
+const oneGroup = (papers: PaperGroup['papers']): Shown => ({ groups: [{ title: null, papers }] });
+const items = ({ papers }: { readonly papers: readonly { readonly paper: Paper }[] }): Shown => ({
+  groups: [group(papers.map(({ paper }) => paper))],
+});
+const systems = ({ items, system }: SystemsAnswer): Shown => ({ groups: [], systems: items, system });
+
+/** The answer to each kind of question as a list. */
+const shownAs: { readonly [A in Ask]: (answer: Answered<A>['answer']) => Shown } = {
+  descendants: items,
+  ancestors: items,
+  similar: items,
+  systems,
+  path: ({ papers }) => ({ groups: [group(papers)] }),
+  story: ({ papers }) => ({ groups: [group(papers)] }),
+  prerequisites: ({ prerequisites }) =>
+    oneGroup(prerequisites.map(({ paper, says }) => ({ paper, says: says || null }))),
+  'most-cited': ({ items }) => oneGroup(items.map(({ paper, citedBy }) => ({ paper, says: `Cited by ${citedBy}` }))),
+  authors: ({ items }) => ({ groups: items.map(({ papers, name }) => group(papers, name)) }),
+  subjects: ({ clusters }) => ({ groups: clusters.map((each) => group(each.keyPapers, clusterName(each))) }),
+  compare: ({ common, buildOnBoth }) => ({
+    groups: [group(common, 'What both rest on'), group(buildOnBoth, 'What builds on both')],
+  }),
+  plan: ({ stages }) => ({
+    groups: stages.map(({ title, papers }) => ({
       title,
       papers: papers.map(({ paper, why }) => ({ paper, says: why })),
-    }));
-    return { ...named, groups };
-  }
-  if ('common' in answer) {
-    const groups = [group(answer.common, 'What both rest on'), group(answer.buildOnBoth, 'What builds on both')];
-    return { ...named, groups };
-  }
-  if ('system' in answer) return { ...named, groups: [], systems: answer.items, system: answer.system };
-  if ('counted' in answer) {
-    const papers = answer.items.map(({ paper, citedBy }) => ({ paper, says: `Cited by ${citedBy}` }));
-    return { ...named, groups: [{ title: null, papers }] };
-  }
-  if ('items' in answer) return { ...named, ...itemGroups(answer.items) };
-  if ('papers' in answer) {
-    const papers = answer.papers.map((each) => ('paper' in each ? each.paper : each));
-    return { ...named, groups: [group(papers)] };
-  }
-  return { ...named, groups: [group([answer])] };
-}
+    })),
+  }),
+  // Its subject is a system, one paper or several.
+  paper: (answer) => {
+    if ('system' in answer) return systems(answer);
+    const papers = 'items' in answer ? answer.items : [answer];
+    return { groups: papers.length === 0 ? [] : [group(papers)] };
+  },
+};
 
-type Items = Exclude<
-  Extract<Answered['answer'], { readonly items: unknown }>,
-  SystemsAnswer | MostCitedAnswer
->['items'];
-
-/** Papers, or authors with their papers. */
-function itemGroups(items: Items): Pick<PaperGroups, 'groups'> {
-  const groups: PaperGroup[] = [];
-  const papers: Paper[] = [];
-  for (const item of items) {
-    if ('papers' in item) groups.push(group(item.papers, item.name));
-    else papers.push(item);
-  }
-  return { groups: papers.length > 0 ? [group(papers)] : groups };
+function answerGroups<A extends Ask>({ question, said, answer }: Answered<A>): PaperGroups {
+  return {
+    name: said.replace(/\?$/, ''),
+    ...nothingElse,
+    about: question.of?.papers ?? [],
+    opening: (answer as Pick<PaperGroups, 'opening'>).opening,
+    topic: question.ask === 'paper' && question.of?.kind === 'topic' ? question.of.text : null,
+    ...shownAs[question.ask as A](answer),
+  };
 }

@@ -1,7 +1,4 @@
-/**
- * Describes scopes: the part of a graph that is loaded for one answer when the whole is too large for memory. Lists the
- * questions that are refused then.
- */
+/** Describes scopes: the part of a graph that is loaded for one answer when the whole is too large for memory. */
 import { StemmaError } from '../../model/errors.ts';
 import type { StoreStats } from '../../store/graph-store.ts';
 
@@ -35,17 +32,6 @@ export function refusal(why: string, size: Size, maxCitations: number): StemmaEr
     },
   );
 }
-
-/** Why some questions are never answered from a scope. */
-export const wholeGraphOnly = {
-  field: 'The field shows the papers that are most cited in the whole graph.',
-  mostCited: 'The most cited works are counted in the whole graph; name a topic or paper to have its own.',
-  subjects: 'A topic is found by the words of all titles.',
-  readingOrder: 'A reading order follows chains through the whole graph.',
-  clusters: 'Clusters divide the whole graph.',
-  mainPath: 'The main path runs through the whole graph; name the papers of a collection to have theirs.',
-  mainPathBetween: 'The main path between two papers counts every chain between them.',
-} as const;
 
 /** `50,000,000`, in any locale. */
 export function counted(number: number): string {

@@ -1,16 +1,15 @@
 /** A cluster of the whole graph as the subject of a question. */
+import type { ClustersAnswer } from '../../answers/clusters.ts';
 import type { Subject } from '../../answers/study.ts';
 import { StemmaError } from '../../model/errors.ts';
 import { fold } from '../../model/folding.ts';
 import { shorten } from '../../model/shorten.ts';
-import type { Engine } from '../engine.ts';
 
 /**
  * @param name the cluster's number, its name, or the first words of its name
  * @throws StemmaError `not-found`
  */
-export async function clusterSubject(engine: Engine, name: string, signal?: AbortSignal): Promise<Subject> {
-  const { clusters } = await engine.clusters({}, signal);
+export function clusterSubject({ clusters }: ClustersAnswer, name: string): Subject {
   const cluster =
     clusters.find(({ number }) => String(number) === name) ??
     clusters.find(({ terms }) => `${fold(terms.join(' '))} `.startsWith(`${fold(name)} `));

@@ -1,5 +1,5 @@
 /** Measures trees and plans of the bundled field against its model-labelled links of descent, with evidence withheld. */
-import { stemmaDefaults } from '../../../graph/answers/bounds.ts';
+import { treeQuestion } from '../../../graph/catalog/lineage-questions.ts';
 import { readHeldGraph } from '../../../graph/engine/memory/held-graph.ts';
 import { toFacts } from '../../../graph/engine/memory/load-facts.ts';
 import type { LoadedGraph } from '../../../graph/engine/memory/loaded-graph.ts';
@@ -38,7 +38,12 @@ export async function findDescent(
   const loaded = await withheldGraph(store, evidence === 'mentions' ? citations : []);
   const parents = new Map<string, ReadonlyMap<string, string | null>>();
   for (const id of new Set(links.map(({ cited }) => cited))) {
-    const tree = await stemmaOf(store, loaded, { ...stemmaDefaults, ids: [id], direction: 'descendants', open: [] });
+    const tree = await stemmaOf(store, loaded, {
+      ...treeQuestion.defaults,
+      ids: [id],
+      direction: 'descendants',
+      open: [],
+    });
     parents.set(id, new Map(tree.papers.map(({ paper, parent }) => [paper.id, parent])));
   }
   const plans = new Map<string, string[]>();

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { bundledSystems } from '../../../data/index.ts';
 import { mostRemembered } from '../../../graph/engine/names/topic-papers.ts';
-import { openEngine } from '../../../graph/engine/open-engine.ts';
+import { openEngine } from '../../../graph/index.ts';
 import type { System } from '../../../graph/model/system.ts';
 import { openStore } from '../../../graph/store/open-store.ts';
 import { quantile } from '../measure.ts';

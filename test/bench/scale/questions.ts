@@ -1,7 +1,7 @@
 /** Every kind of question that the routes offer, with the subjects of one graph put in. */
 import type { Subject } from '../../../graph/answers/study.ts';
 import { ask } from '../../../graph/catalog/ask.ts';
-import type { Engine } from '../../../graph/engine/engine.ts';
+import type { Engine } from '../../../graph/index.ts';
 
 /** What is asked about: papers most cited first, then others; topics as a reader types them. */
 export interface Subjects {

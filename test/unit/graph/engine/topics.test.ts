@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openEngine } from '../../../../graph/engine/open-engine.ts';
+import { openEngine } from '../../../../graph/index.ts';
 import { mostOfTopic } from '../../../../graph/lineage/similarity/carried-topic.ts';
 import { sayQuestion } from '../../../../graph/questions/say-question.ts';
 import { storedPaper, storeWith } from './small-graph.ts';
