@@ -177,6 +177,7 @@ export const libraryPart: SchemaPart = {
     singleLines,
     packedBodies,
     saved,
+    keepMatches,
   ],
 };
 
