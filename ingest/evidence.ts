@@ -32,6 +32,11 @@ export const pdfSource = 'pdf';
 /** The source of records that are entries of the user's bibliographies. */
 export const listSource = 'list';
 
+/** Whether a source or the demo gave the record. The user's own files confirm nothing. */
+export function isFromSource({ source }: Pick<SourceRecord, 'source'>): boolean {
+  return source !== listSource && source !== pdfSource;
+}
+
 export function authorNames(authors: readonly Author[]): string[] {
   return authors.map(({ name }) => name);
 }

@@ -159,6 +159,20 @@ const packedBodies = () => {};
 
 const saved = 'CREATE TABLE saved (kind TEXT NOT NULL, key TEXT NOT NULL, body TEXT NOT NULL, PRIMARY KEY (kind, key))';
 
+/** The next change merges these again: entries of bibliographies that have another title than a source or import of their work. */
+const noteBorrowedIdentifiers = `
+INSERT INTO stale_forms (form) SELECT f.n FROM source_records AS r CROSS JOIN forms AS f ON f.record = r.n
+    CROSS JOIN works AS w ON w.n = f.work
+  WHERE r.source = 'list' AND iif(json_valid(r.body), r.body ->> 'identifiers' <> '{}' AND EXISTS (
+    SELECT 1 FROM (
+      SELECT o.body FROM forms AS own CROSS JOIN source_records AS o ON o.n = own.record
+        WHERE own.work = w.n AND o.source <> 'list'
+      UNION ALL SELECT body FROM imported_papers
+        WHERE id IN (SELECT w.id UNION ALL SELECT alias FROM work_aliases WHERE work = w.n)
+    ) WHERE iif(json_valid(body), lower(body ->> 'title') <> lower(r.body ->> 'title'), false)), false)
+  ORDER BY f.component;
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -178,6 +192,7 @@ export const libraryPart: SchemaPart = {
     packedBodies,
     saved,
     keepMatches,
+    noteBorrowedIdentifiers,
   ],
 };
 

@@ -88,11 +88,14 @@ export async function matchLocally(
       signal?.throwIfAborted();
       for (const { item, matches } of await resolveItems(items, sourceCandidates(source))) {
         const mentions = askedMentions(item);
-        for (const [at, { id }] of matches.entries()) {
-          const record = id === null ? undefined : await source.record(id);
-          if (record === undefined) continue;
-          known.set(mentions[at]!, [...(known.get(mentions[at]!) ?? []), record]);
-          onFound(item, record);
+        for (const [at, { id, contradicted }] of matches.entries()) {
+          // The merge needs the contradicted record too, to see that the identifier is borrowed.
+          for (const key of [contradicted ?? [], id ?? []].flat()) {
+            const record = await source.record(key);
+            if (record === undefined) continue;
+            known.set(mentions[at]!, [...(known.get(mentions[at]!) ?? []), record]);
+            if (key === id) onFound(item, record);
+          }
         }
       }
       onEvent({ type: 'stage', stage: 'resolve', done: ++done, total });

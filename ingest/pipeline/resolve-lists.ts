@@ -98,7 +98,10 @@ function withOwnRecords(library: Library, list: ListHead, resolved: ResolvedItem
       record?.type === 'book' ||
       (rule !== 'identifier' && record?.print?.pages !== undefined)) &&
     isOfOtherEntry(library, id, listKey(list), entryKey(list, item, 0));
-  const needsOwn = record !== undefined && matches.every(({ id, rule }) => id === null || mayBeOther(id, rule));
+  const needsOwn =
+    record !== undefined &&
+    (library.papers.hasBorrowed(entryKey(list, item, 0)) ||
+      matches.every(({ id, rule }) => id === null || mayBeOther(id, rule)));
   if (pdfRecord === undefined && !needsOwn) return resolved;
   const own = item.mentions.flatMap((_, at) => library.papers.ofRecords([pdfRecord ?? entryKey(list, item, at)]));
   const matched = own.map(({ id, title }) => ({

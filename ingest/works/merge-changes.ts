@@ -8,6 +8,7 @@
  */
 import { groupBy } from '../../graph/model/group-by.ts';
 import type { Evidence } from '../evidence.ts';
+import type { FindImported } from './borrowed-identifiers.ts';
 import type { Decided } from './clusters.ts';
 import { type Form, FormReader, inFormOrder, type Print, printedForm, toPrint, withPrints } from './forms.ts';
 import { type MergedForms, mergeForms } from './merge-forms.ts';
@@ -52,6 +53,7 @@ export function mergeChange(
   decided: Decided,
   changedPairs: readonly string[] = [],
   reader = new FormReader(),
+  findImported?: FindImported,
 ): MergedChange {
   const { added, removed, again = [] } = change;
   const printed = printedForms(change, reader);
@@ -78,7 +80,7 @@ export function mergeChange(
   const pairs = findPairs(all);
   const components = toComponents(all, pairs, decided);
   const alone = new Set(components.filter(({ length }) => length === 1).map(([form]) => form!));
-  return { replaced: [...replaced], components, merged: mergeForms(all, decided, pairs, alone) };
+  return { replaced: [...replaced], components, merged: mergeForms(all, decided, pairs, alone, findImported) };
 }
 
 /** By key, each with the prints that come, and those that go with a negative count. */

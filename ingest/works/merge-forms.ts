@@ -4,6 +4,7 @@
  * that holds all that its forms are connected with gives the same works as everything at once.
  */
 import type { Alias } from '../../graph/model/paper.ts';
+import { type FindImported, withoutBorrowed } from './borrowed-identifiers.ts';
 import { type Ambiguity, type Clusters, clusterForms, type Decided, type JoinRule } from './clusters.ts';
 import { compareDescriptions } from './compare.ts';
 import type { Form } from './forms.ts';
@@ -41,13 +42,17 @@ export function mergeForms(
   decided: Decided = undecided,
   pairs: readonly Pair[] = findPairs(forms),
   alone: ReadonlySet<Form> = new Set(),
+  findImported?: FindImported,
 ): MergedForms {
+  const corrected = withoutBorrowed(forms, findImported);
+  const believed = (form: Form) => corrected.get(form) ?? form;
   const clusters = clusterForms(
-    forms.filter((form) => !alone.has(form)),
-    pairs,
+    forms.filter((form) => !alone.has(form)).map(believed),
+    corrected.size === 0 ? pairs : pairs.map((pair) => ({ ...pair, a: believed(pair.a), b: believed(pair.b) })),
     decided,
   );
-  const works = toWorks(clusters.works, decided).concat(Array.from(alone, (form) => toWork([form], () => true)));
+  const single = Array.from(alone, (form) => toWork([believed(form)], () => true));
+  const works = toWorks(clusters.works, decided).concat(single);
   works.sort((a, b) => (a.paper.id < b.paper.id ? -1 : 1));
   const meanings = new Map<Form, Meaning>();
   for (const work of works) {
@@ -56,6 +61,8 @@ export function mergeForms(
       meanings.set(form, { work, rule, confidence: confidenceOf[rule] });
     }
   }
+  for (const [form, kept] of corrected)
+    meanings.set(form, { ...meanings.get(kept)!, ...(form.record && { rule: 'borrowed' }) });
   return { works, aliases: toAliases(works), ambiguities: clusters.ambiguities, meanings };
 }
 
@@ -129,7 +136,7 @@ function toAliases(works: readonly Work[]): Alias[] {
 }
 
 /** How often a rule was right in a model-labelled sample of its merges; shown as the confidence of a reference. */
-export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
+export const confidenceOf: Readonly<Record<JoinRule | 'printed' | 'borrowed', number>> = {
   identifier: 1,
   stated: 1,
   location: 0.98,
@@ -139,6 +146,7 @@ export const confidenceOf: Readonly<Record<JoinRule | 'printed', number>> = {
   'same-as': 1,
   'title-id': 1,
   printed: 1,
+  borrowed: 1,
   a: 0.99,
   a2: 0.98,
   a3: 0.97,

@@ -111,6 +111,13 @@ export class EvidenceRows {
     return this.#connection.get<[number]>('SELECT count(*) FROM stale_forms')![0];
   }
 
+  /** Has the next `write` merge these works again. @param works row numbers */
+  markStale(works: readonly number[]): void {
+    const sql =
+      'INSERT INTO stale_forms (form) SELECT f.n FROM json_each(?) AS w CROSS JOIN forms AS f ON f.work = w.value';
+    this.#connection.run(sql, [JSON.stringify(works)]);
+  }
+
   records(keys: readonly string[]): Map<string, SourceRecord> {
     return this.#records.records(keys);
   }

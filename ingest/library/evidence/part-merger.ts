@@ -3,6 +3,7 @@ import { groupBy } from '../../../graph/model/group-by.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList } from '../../../graph/sqlite/documents.ts';
 import type { Evidence, SourceReference } from '../../evidence.ts';
+import { toDescribed } from '../../works/borrowed-identifiers.ts';
 import type { Decided } from '../../works/clusters.ts';
 import { type Form, FormReader, toPrint, withPrints } from '../../works/forms.ts';
 import { type MergedChange, mergeChange } from '../../works/merge-changes.ts';
@@ -71,6 +72,7 @@ export class PartMerger {
       decided,
       decidedIds,
       reader,
+      (ids) => new Map([...this.#imports.described(ids)].map(([id, paper]) => [id, toDescribed(paper)])),
     );
     const former = rows.taken;
     // The keys of a printed form never change; a record may say something else under its own key.
@@ -187,13 +189,16 @@ export class PartMerger {
     );
     const moves = [...replaced.gone].flatMap(([from, to]) => (to === null ? [] : [{ from, to }]));
     const imported = this.#imports.affected(replaced);
-    keyImported(this.#keys, this.#papers.find(imported.papers).values());
+    const freed = [...this.#papers.find(imported.papers).values()];
+    const returned = this.#keys.giveBack(freed.map((paper) => ({ paper, aliases: [] })));
+    keyImported(this.#keys, freed);
     this.#notes.note({
       moves: [...moves, ...imported.moves],
       papers: [
         ...replaced.changed,
         ...replaced.gone.keys(),
         ...rekeyed,
+        ...returned,
         ...citing,
         ...others.map(([id]) => id),
         ...imported.papers,

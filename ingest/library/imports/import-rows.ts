@@ -89,6 +89,17 @@ export class ImportRows {
     return papers;
   }
 
+  /** The same with the name of their graph, and without the papers that a citation only names. */
+  described(ids: readonly string[]): Map<string, StoredPaper & { readonly source: string }> {
+    if (this.#isEmpty()) return new Map();
+    const rows = this.#connection.all<[string, string, string]>(
+      `SELECT i.id, i.source, i.body FROM json_each(?) AS asked CROSS JOIN imported_papers AS i ON i.id = asked.value
+         WHERE i.body ->> 'status' = 'full' ORDER BY i.source DESC`,
+      [idList(ids)],
+    );
+    return new Map(rows.map(([id, source, body]) => [id, { ...(JSON.parse(body) as StoredPaper), source }]));
+  }
+
   referencesOf(ids: readonly string[]): ImportedReferences[] {
     if (this.#isEmpty()) return [];
     const rows = this.#connection.all<[string, string, string | null]>(

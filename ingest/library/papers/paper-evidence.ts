@@ -64,6 +64,12 @@ export class PaperEvidence {
     return [...this.#works.numbered(rows.map(([work]) => work)).values()];
   }
 
+  /** Whether a record was merged without an identifier of its own, because that is another work's. */
+  hasBorrowed(record: string): boolean {
+    const sql = `SELECT 1 FROM source_records AS r CROSS JOIN forms AS f ON f.record = r.n WHERE r.key = ? AND f.rule = 'borrowed'`;
+    return this.#connection.get(sql, [record]) !== undefined;
+  }
+
   /** The id of the work that one reference of a record means. */
   citedAt(record: string, order: number): string | undefined {
     return this.#connection.get<[string]>(

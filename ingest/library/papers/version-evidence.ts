@@ -11,10 +11,12 @@ const maxReferences = 40;
 
 const ofWorks =
   'json_each(?1) AS asked CROSS JOIN works AS w ON w.id = asked.value CROSS JOIN forms AS f ON f.work = w.n';
+const withoutIdentifiers = `json_set(r.body, '$.identifiers', json('{}'), '$.url', NULL)`;
 // The strings of a list belong to a row without a body. A bare identifier says nothing of a version.
 // References that lists took over count once, in the place that they had.
 const sql = `
-SELECT w.id, 'record', r.body, r.key FROM ${ofWorks} CROSS JOIN source_records AS r ON r.n = f.record
+SELECT w.id, 'record', iif(f.rule = 'borrowed', ${withoutIdentifiers}, r.body), r.key
+  FROM ${ofWorks} CROSS JOIN source_records AS r ON r.n = f.record
 UNION ALL
 SELECT w.id, iif(r.body IS NULL AND r.key NOT GLOB 'kept:*', 'line', 'reference'), s.body,
     coalesce(s.body ->> 'takenFrom', r.key || ' ' || s.position)

@@ -1,55 +1,54 @@
-/** Lines whose identifier leads to a paper with quite another title than the line gives. */
+/** Entries whose identifier leads to another paper than they describe. */
 
 import type { Finding } from '../../../graph/model/finding.ts';
-import type { StoredPaper } from '../../../graph/model/paper.ts';
+import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
-import { distinctWords } from '../../../graph/model/words.ts';
-import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
-import type { ReadItem } from '../../read/entry/read-item.ts';
-import { sharedWords } from '../online/check-records.ts';
+import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
+import { toDescribed } from '../../works/borrowed-identifiers.ts';
+import { contradicts } from '../resolve/resolve-mention.ts';
 import type { CheckedList } from './checked-list.ts';
+import { type Witness, witnessesOf } from './witnesses.ts';
 
-/** A shorter text is a paper's nickname as often as its title. */
-const minWords = 4;
-const maxSharedWords = 0.2;
-
-export function otherPaper({ library, entries }: CheckedList): Finding[] {
-  return entries.flatMap(({ entry, item, named }): Finding[] => {
-    const reason = contradiction(library, item, entry, named?.paper);
-    if (reason === null) return [];
-    const subject = shorten(item.mentions[0]!.title);
-    const proposal = 'check the identifier';
-    return [{ kind: 'other-paper', line: entry.line, subject, reason, certainty: 'open', proposal, edits: [] }];
-  });
+/** The first identifier of a mention that all its records contradict, with one of them. */
+export function borrowedBy(library: Library, mention: PaperMention): { key: string; owner: Witness } | undefined {
+  for (const [key, paper] of library.papers.find(identifierKeys(mention.identifiers))) {
+    if (paper.title === mention.title) continue;
+    const owners = witnessesOf(library, paper);
+    const isBorrowed = owners.length > 0 && owners.every((owner) => contradicts(mention, toDescribed(owner)));
+    if (isBorrowed) return { key, owner: owners[0]! };
+  }
+  return undefined;
 }
 
-/** The same for the report of an ingest. */
+export function leadsTo({ key, owner }: NonNullable<ReturnType<typeof borrowedBy>>): string {
+  return `${key} leads to "${shorten(owner.title, 80)}" (${owner.source})`;
+}
+
+/** For the report of an ingest. */
 export function otherPaperWarnings(
   library: Library,
   items: readonly ReadItem[],
   entries: readonly StoredEntry[],
 ): string[] {
-  const identified = entries.filter(({ evidence, papers }) => evidence.rule === 'identifier' && papers.length === 1);
-  const papers = library.papers.find(identified.flatMap((entry) => entry.papers));
   const itemOf = new Map(items.map((item) => [item.key, item]));
-  return identified.flatMap((entry) => {
-    const item = itemOf.get(entry.key)!;
-    const reason = contradiction(library, item, entry, papers.get(entry.papers[0]!));
-    return reason === null ? [] : `line ${entry.line} says "${shorten(item.mentions[0]!.title, 60)}", but ${reason}.`;
+  return entries.flatMap(({ key, line, decidedBy, papers }) => {
+    const [mention, another] = itemOf.get(key)?.mentions ?? [];
+    const borrowed = mention && !another && decidedBy === 'rule' ? borrowedBy(library, mention) : undefined;
+    if (borrowed === undefined) return [];
+    const isApart = !papers.includes(library.papers.find([borrowed.key]).get(borrowed.key)!.id);
+    const outcome = isApart ? '; the two are kept apart' : '';
+    return `line ${line} says "${shorten(mention!.title, 60)}", but ${leadsTo(borrowed)}${outcome}.`;
   });
 }
 
-function contradiction(library: Library, item: ReadItem, entry: StoredEntry, paper?: StoredPaper): string | null {
-  const [mention, another] = item.mentions;
-  if (paper === undefined || mention === undefined || another !== undefined) return null;
-  if (entry.evidence.rule !== 'identifier' || entry.decidedBy !== 'rule' || mention.certainty === 'guess') return null;
-  // The title may stand anywhere in the line.
-  const differs = (title: string): boolean =>
-    [mention.title, item.text].every((text) => sharedWords(text, title) <= maxSharedWords);
-  if (distinctWords(mention.title).length < minWords || !differs(paper.title)) return null;
-  const records = library.papers.recordsOf(paper.id).filter(({ source }) => source !== listSource);
-  if (records.length === 0 || !records.every(({ title }) => differs(title))) return null;
-  return `its identifier leads to "${shorten(records[0]!.title, 80)}" (${records[0]!.source})`;
+export function otherPaper({ library, entries }: CheckedList): Finding[] {
+  return entries.flatMap(({ entry, item }): Finding[] => {
+    const [mention, another] = item.mentions;
+    const borrowed = mention && !another && entry.decidedBy === 'rule' ? borrowedBy(library, mention) : undefined;
+    if (borrowed === undefined) return [];
+    const [subject, reason, proposal] = [shorten(mention!.title), leadsTo(borrowed), 'check the identifier'];
+    return [{ kind: 'other-paper', line: entry.line, subject, reason, certainty: 'open', proposal, edits: [] }];
+  });
 }

@@ -5,6 +5,7 @@ import { keyImported } from '../../library/identity/carry-keys.ts';
 import type { StagedGraph, StagedLinks, StagedPaper } from '../../library/imports/staged-graph.ts';
 import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
+import { isOtherWork, toDescribed } from '../../works/borrowed-identifiers.ts';
 import { followIfThere } from '../follow-library.ts';
 
 export interface ImportReport {
@@ -61,7 +62,7 @@ class ImportRun {
   }
 
   /** @returns the ids of papers that changed */
-  writePapers({ imports, works, keys }: Library, papers: readonly StagedPaper[]): string[] {
+  writePapers({ imports, works, keys, evidence }: Library, papers: readonly StagedPaper[]): string[] {
     const changed: StoredPaper[] = [];
     for (const { number, first, paper, cites } of papers) {
       if (first < number) {
@@ -78,6 +79,12 @@ class ImportRun {
     }
     const ids = changed.map(({ id }) => id);
     const merged = works.find(ids);
+    // An entry that has borrowed the id of an imported paper would hide that paper.
+    const isBorrowed = (paper: StoredPaper) =>
+      paper.status === 'full' && isOtherWork(toDescribed(merged.get(paper.id)!.paper), toDescribed(paper));
+    evidence.markStale(
+      changed.filter((one) => merged.has(one.id) && isBorrowed(one)).map(({ id }) => merged.get(id)!.n),
+    );
     keyImported(
       keys,
       changed.filter(({ id }) => !merged.has(id)),

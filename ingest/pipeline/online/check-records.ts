@@ -117,7 +117,7 @@ function contradicts(record: SourceRecord, registry: SourceRecord | undefined): 
 }
 
 /** The share of the shorter title's words that the other has too; 1 if one of them has none. */
-export function sharedWords(a: string, b: string): number {
+function sharedWords(a: string, b: string): number {
   const [one, other] = [distinctWords(a), distinctWords(b)];
   const fewer = Math.min(one.length, other.length);
   return fewer === 0 ? 1 : one.filter((word) => other.includes(word)).length / fewer;

@@ -10,7 +10,9 @@ import { isIdentifier } from '../../read/citation/clean-text.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import type { OnFound } from '../line-events.ts';
+import { recordCandidate } from '../resolve/candidates.ts';
 import { askedMentions } from '../resolve/resolve-list.ts';
+import { contradicts } from '../resolve/resolve-mention.ts';
 import { askInfluence, withInfluence } from './ask-influence.ts';
 import { type CitationCount, citingRequests } from './citing-sample.ts';
 import { type CitingSearch, citingQuotes, citingWorks } from './citing-works.ts';
@@ -171,8 +173,9 @@ function isOpen(
   known: ReadonlyMap<PaperMention, readonly SourceRecord[]>,
   found: FoundWorks,
 ): boolean {
-  const records = known.get(mention) ?? [];
+  const isMeant = (record: SourceRecord) => !contradicts(mention, recordCandidate(record));
+  const records = (known.get(mention) ?? []).filter(isMeant);
   const isNameless = mention.title === '' && (mention.text === undefined || isIdentifier(mention.text));
   if (hasReferences(records) || !searchedKinds.has(item.kind) || isNameless) return false;
-  return found.related(groupOf(mention, records)).length === 0;
+  return !found.related(groupOf(mention, records)).some(isMeant);
 }

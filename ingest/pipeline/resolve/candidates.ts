@@ -1,5 +1,5 @@
 /** Works that a list line may mean, from wherever they are known: a source's records, or the works of the graph. */
-import type { PrintDetails } from '../../../graph/model/paper.ts';
+import type { PaperType, PrintDetails } from '../../../graph/model/paper.ts';
 import { authorNames, type SourceRecord } from '../../evidence.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource, TitleQuery } from '../../sources/metadata-source.ts';
@@ -10,6 +10,7 @@ export interface Candidate {
   readonly id: string;
   readonly title: string;
   readonly comparable: Comparable;
+  readonly type?: PaperType;
   readonly print?: PrintDetails | undefined;
   readonly shortNames: readonly string[];
   readonly isFull: boolean;
@@ -48,6 +49,7 @@ export function recordCandidate(record: SourceRecord): Candidate {
     id: record.key,
     title: record.title,
     comparable: toComparable({ ...record, authors: authorNames(record.authors) }),
+    type: record.type,
     print: record.print,
     shortNames: record.shortNames,
     isFull: true,

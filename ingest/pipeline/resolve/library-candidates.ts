@@ -114,6 +114,7 @@ function toCandidate(paper: StoredPaper): Candidate {
     id,
     title,
     comparable: toComparable({ title, authors: authorNames(authors), year, venue }),
+    type,
     print,
     shortNames,
     isFull,

@@ -9,6 +9,8 @@ import { isIdentifier } from '../../read/citation/clean-text.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
+import { normalizeTitle } from '../../titles.ts';
+import { type Described, isChapterOf, isOtherWork } from '../../works/borrowed-identifiers.ts';
 import { chooseByCitation, chooseByTitle, type TitleChoice, type WorkVerdict } from '../../works/choose-title.ts';
 import { isAboutTitle } from '../../works/cited-work.ts';
 import { type Comparable, haveDifferentSubtitles, similarityFloor, toComparable } from '../../works/compare.ts';
@@ -30,6 +32,8 @@ export interface MentionMatch {
   readonly candidates: readonly MatchCandidate[];
   /** What was looked up, in order. */
   readonly tries: readonly LookUpTry[];
+  /** The work to which the mention's identifier leads, if the mention describes another. */
+  readonly contradicted?: string;
 }
 
 type Outcome = Omit<MentionMatch, 'tries'>;
@@ -46,13 +50,28 @@ export async function resolveMention(
 ): Promise<MentionMatch> {
   const byKey = await provider.byKey(keysOf(mention));
   const identified = pickIdentified(mention, byKey);
-  if (identified !== null) return { ...identified, tries: [] };
+  const owner = [...byKey.values()].flat().find(({ id }) => id === identified?.id);
+  const isContradicted = identified?.rule === 'identifier' && owner?.isFull === true && contradicts(mention, owner);
+  if (identified !== null && !isContradicted) return { ...identified, tries: [] };
   const search = new Search(kind, provider);
   const found = await search.run(mention);
-  if (found !== null) return { ...found, tries: search.tries };
+  const tried = { tries: search.tries, ...(isContradicted && { contradicted: owner.id }) };
+  if (found !== null) return { ...found, ...tried };
   const line = toComparable(mention);
+  // Without other authors, the text of a link may only describe its paper.
+  if (isContradicted && compareAuthors(line.authors, owner.comparable.authors).share !== 0)
+    return { ...identified, tries: [] };
   const open = pickByName(line, kind, byKey) ?? search.undecided ?? notMatched(mention, kind, search.near);
-  return { ...open, tries: search.tries };
+  return { ...open, ...tried };
+}
+
+/** Whether a mention describes another work than this one, to which its identifier leads. */
+export function contradicts(mention: PaperMention, work: Described): boolean {
+  if (mention.certainty === 'guess') return false;
+  const { title, text = '', record } = mention;
+  if (` ${normalizeTitle(`${title} ${text}`)} `.includes(` ${work.comparable.normalized} `)) return false;
+  const entry = { comparable: toComparable(mention), type: record?.type, print: mention.print ?? record?.print };
+  return !isChapterOf(entry, work) && isOtherWork(entry, work);
 }
 
 /** One look-up after the other, until one is sure. */
