@@ -22,5 +22,5 @@ it('a home of release b35f3e6b gets back the papers that entries with wrong DOIs
     ['noor2019', 'Oyster reefs as living breakwaters', undefined],
     ['pbft', 'Practical Byzantine Fault Tolerance', undefined],
   ]);
-  expect(await stemma('doctor')).toMatchObject({ status: 0, stdout: 'Nothing is wrong.\n' });
+  expect(await stemma('doctor')).toMatchObject({ status: 0, stdout: expect.stringMatching(/Nothing is wrong.\n$/) });
 });

@@ -8,6 +8,7 @@ import { temporaryStores } from '../../../../support/temporary-store.ts';
 import { mockHosts, study } from '../online/mock-hosts.ts';
 
 const paxos = '10.1145/279227.279229';
+const generals = '10.1145/357172.357176';
 const clocks = 'Time, Clocks, and the Ordering of Events in a Distributed System';
 
 function add(stores, name, text, sources = []) {
@@ -50,8 +51,8 @@ it.each([
 });
 
 it.each([
-  ['a.bib', `@article{k, title={${clocks}}, author={Lamport, L.}, year=1978, doi={${paxos}}}`],
-  ['a.md', `- [${clocks}](https://doi.org/${paxos})`],
+  ['a.bib', `@article{k, title={${clocks}}, author={Lamport, L.}, year=1978, doi={${generals}}}`],
+  ['a.md', `- [${clocks}](https://doi.org/${generals})`],
 ])('an entry of %s with a wrong DOI means the paper of its title', async (name, text) => {
   const stores = await temporaryStores();
   const { lists } = await add(stores, name, text, [smallBibliography()]);
