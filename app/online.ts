@@ -80,6 +80,11 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     );
   }
   for (const { name, title, keyHelp } of open.registrations) {
+    const skipped = parts.skipped?.find(({ source }) => source === name)?.detail.replace(`${name}: `, '');
+    if (skipped !== undefined)
+      lines.push(
+        `${title} did not send all citing sentences and summaries: ${skipped}. They are optional; the same command asks again.`,
+      );
     const deleted = parts.drops[name]?.deleted ?? 0;
     if (deleted > 0)
       lines.push(`${title} no longer has ${count(deleted, 'work')} that references or lines name by its id.`);
@@ -90,9 +95,13 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     if (help !== undefined)
       lines.push(`Without a key, ${title} ${help}. With one in STEMMA_${name.toUpperCase()}_KEY: ${keyHelp}.`);
   }
-  if (parts.missing.some(({ source, operation }) => source === 's2' && operation !== 'search')) {
+  if (
+    parts.missing.some(
+      ({ source, operation }) => source === 's2' && (operation === 'look-up' || operation === 'references'),
+    )
+  ) {
     lines.push(
-      'Only Semantic Scholar has the references of most recent preprints, so these lack their citations. --pdfs reads them from the papers.',
+      'Papers whose references only Semantic Scholar has, such as recent preprints, may lack them. --pdfs reads them from the papers.',
     );
   }
   if (parts.missing.length > 0) lines.push('Run the same command later to fetch only what is missing.');
@@ -104,8 +113,8 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
 }
 
 /** The limit that the run met at this source and that a key would lift. */
-function keylessLimit(name: string, { missing }: PartsMissing): string | undefined {
-  const own = missing.filter(({ source }) => source === name);
+function keylessLimit(name: string, { missing, skipped = [] }: PartsMissing): string | undefined {
+  const own = [...missing, ...skipped].filter(({ source }) => source === name);
   if (own.some(({ reason }) => reason === 'budget')) return 'gives one daily budget to your whole network';
   if (own.some(({ reason }) => reason === 'throttled')) return 'refuses many requests';
   return own.some(({ detail }) => detail.includes('too busy for searches')) ? 'refuses searches under load' : undefined;

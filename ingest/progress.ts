@@ -109,8 +109,13 @@ export function withRequests(
     if (text === told || text === '{}') return;
     told = text;
     toldAt = now();
-    onEvent({ type: 'requests', sources: counted });
+    onEvent({ type: 'requests', sources: withDblp(counted, left('dblp')) });
   };
+}
+
+/** Programs for version 0.2 read the counts of `dblp`, which was asked by default then. */
+export function withDblp(counts: Readonly<Record<string, SourceRequests>>, more = {}): Record<string, SourceRequests> {
+  return { ...counts, dblp: counts.dblp ?? { sent: 0, fromCache: 0, answered: 0, failed: 0, ...more } };
 }
 
 function rounded(value: number): number {

@@ -17,9 +17,7 @@ export const inColumns: PaperList = (rows) => aligned(rows.map(([paper, reason])
 
 /** For readers who see nothing else of the papers. */
 export const withWholeTitles: PaperList = (rows) =>
-  rows
-    .map(([paper, reason]) => `${describePaper({ ...paper, title: nameOf(paper) })}${markOf(paper)}\n    ${reason}`)
-    .join('\n');
+  rows.map(([paper, reason]) => `${describePaper({ ...paper, title: nameOf(paper) })}\n    ${reason}`).join('\n');
 
 function nameOf({ shortName, title }: Paper): string {
   const isSaid = shortName === undefined || title.toLowerCase().startsWith(shortName.toLowerCase());

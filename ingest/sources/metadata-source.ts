@@ -54,9 +54,12 @@ export interface CitingOptions {
   /** Only works published on this ISO date or later. */
   readonly since?: string;
   readonly newestFirst?: boolean;
+  /** Only their citing sentences are wanted. */
+  readonly forQuotes?: boolean;
 }
 
-export type SourceOperation = 'look-up' | 'search' | 'references' | 'citations';
+/** `influence` brings citing sentences and summaries, without which the graph is whole. */
+export type SourceOperation = 'look-up' | 'search' | 'references' | 'citations' | 'influence';
 
 /** A question that stayed without an answer, so that a report can name what is missing. */
 export interface SourceProblem {

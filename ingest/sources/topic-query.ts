@@ -1,10 +1,15 @@
 /** A search by topic. */
 export interface TopicQuery {
+  /** As `parseTerms` reads them, if the source `searchesForAllWords`; else plain words. */
   readonly words: string;
   /** A source may return fewer where more would cost much time. */
   readonly limit: number;
   /** A source that cannot tell reviews returns none. */
   readonly onlyReviews?: boolean;
+  /** The most cited works that have the words as a phrase. A source that cannot sort by citations returns none. */
+  readonly mostCited?: boolean;
+  /** See `ApiRequest.onWait`. */
+  readonly onWait?: (seconds: number) => void;
 }
 
 /** The largest page that all hosts allow. */

@@ -50,7 +50,15 @@ function graphSource(papers: readonly PlainPaper[], citers: readonly number[][],
         ...{ record: key, order, raw: `https://openalex.org/W${at}`, title: null },
         identifiers: { openalex: `W${at}` },
       })),
-    async searchTopic({ words: text, limit, onlyReviews }) {
+    async searchTopic({ words: text, limit, onlyReviews, mostCited }) {
+      if (mostCited === true) {
+        const wanted = distinctWords(text);
+        const having = (index.get(wanted[0]!) ?? []).filter((at) => words[at]!.join(' ').includes(wanted.join(' ')));
+        return having
+          .sort((a, b) => citers[b]!.length - citers[a]!.length || a - b)
+          .slice(0, limit)
+          .map(record);
+      }
       const scores = new Map<number, number>();
       for (const holders of distinctWords(text).map((word) => index.get(word) ?? [])) {
         const rarity = Math.log(1 + (lengths.length - holders.length + 0.5) / (holders.length + 0.5));

@@ -41,9 +41,9 @@ const built: readonly Built[] = [
     ],
     documented: {
       'GET /works/{id} corpus,select': 'https://help.openalex.org/data/works/corpus',
-      'GET /works corpus,filter,per_page,select': 'https://help.openalex.org/data/works/corpus',
+      'GET /works corpus,filter,include_pulled,per_page,select': 'https://help.openalex.org/data/works/pulled',
       'GET /works filter,page,per_page,select,sort': 'https://developers.openalex.org/guides/page-through-results',
-      'GET /works per_page,search.title,select': 'https://developers.openalex.org/guides/searching',
+      'GET /works include_pulled,per_page,search.title,select': 'https://developers.openalex.org/guides/searching',
     },
   },
   {

@@ -9,7 +9,7 @@ export function mostCitedInWords(answer: MostCitedAnswer): string {
   if (answer.items.length === 0) return 'No such work is cited here.';
   const rows = answer.items.map(({ paper, citedBy }) => {
     const work = describePaper({ ...paper, title: shorten(paper.title, maxLength) });
-    const mark = paper.retracted === true ? ' (retracted)' : paper.type === 'book' ? ' [book]' : '';
+    const mark = paper.type === 'book' ? ' [book]' : '';
     return `${String(citedBy).padStart(8)}  ${paper.year ?? '    '}  ${work}${mark}`;
   });
   return ['cited by  year  work', ...rows, '', countedAmong(answer)].join('\n');

@@ -125,7 +125,7 @@ export async function citingQuotes(
   const famous = own.filter(({ reportedCitationCount = 0 }) => reportedCitationCount > quotedCiters);
   for (const seed of own.filter((one) => !famous.includes(one))) {
     const planned = source.planner?.citations([seed.key], quotedCiters);
-    const fetchAll = () => source.citations!(seed.key, quotedCiters, signal);
+    const fetchAll = () => source.citations!(seed.key, quotedCiters, signal, { forQuotes: true });
     for (const record of await stages.measure('citations', source, planned, fetchAll)) {
       const isInRun = found.related(identifierKeys(record.identifiers)).length > 0;
       if (!isInRun || source.quote!(record.key, seed.key) === undefined) continue;

@@ -1,10 +1,13 @@
 /** What a run could not ask or was not told, in words for the report. */
+import { withDblp } from '../../progress.ts';
 import type { MetadataSource, SourceProblem, SourceRequests } from '../../sources/metadata-source.ts';
 import type { StageCount } from './stages.ts';
 
 export interface PartsMissing {
   /** Questions without an answer: a source failed, or was parked. A later run asks them again. */
   readonly missing: readonly SourceProblem[];
+  /** Requests for citing sentences and summaries that got no answer. The graph is whole without them. */
+  readonly skipped?: readonly SourceProblem[];
   /** Questions that were not asked, since the run was offline. */
   readonly notAsked: number;
   /** No source could be reached at all. */
@@ -16,8 +19,6 @@ export interface PartsMissing {
   /** What each stage was planned to ask when it began, and what it asked. */
   readonly stages: readonly StageCount[];
 }
-
-const noRequests: SourceRequests = { sent: 0, fromCache: 0, answered: 0, failed: 0 };
 
 export function namedParts(sources: readonly MetadataSource[], stages: readonly StageCount[] = []): PartsMissing {
   const online = sources.filter(({ capabilities }) => capabilities.needsNetwork);
@@ -32,12 +33,13 @@ export function namedParts(sources: readonly MetadataSource[], stages: readonly 
     const counted = source.drops?.() ?? new Map<string, number>();
     return counted.size === 0 ? [] : [[source.name, Object.fromEntries(counted)] as const];
   });
+  const skipped = noNetwork ? [] : failed.filter(({ operation }) => operation === 'influence');
   return {
-    missing: noNetwork ? [] : failed,
+    missing: noNetwork ? [] : failed.filter(({ operation }) => operation !== 'influence'),
+    ...(skipped.length > 0 && { skipped }),
     notAsked: problems.length - failed.length,
     noNetwork,
-    // Programs for version 0.2 read `dblp`, which was asked by default then.
-    requests: online.length === 0 ? requests : { ...requests, dblp: requests.dblp ?? noRequests },
+    requests: online.length === 0 ? requests : withDblp(requests),
     drops: Object.fromEntries(drops),
     stages,
   };

@@ -28,8 +28,10 @@ export interface TopicRequest {
   readonly onEvent?: OnIngestEvent | undefined;
 }
 
-/** Works that two hits or more must cite. */
-const minShared = 3;
+/** So many works must each be cited by so many hits, and by this share of the hits that have references. */
+const sharedByHits = { works: 3, hits: 2, share: 0 };
+/** Unrelated papers share a few references too: methods and tools. */
+const sharedByGuesses = { works: 10, hits: 3, share: 0.08 };
 const listed = { reviews: 3, recent: 5 };
 
 /** @throws StemmaError `source-unavailable`, `not-found` (no hits, too few references), `ambiguous` (several meanings) */
@@ -44,14 +46,25 @@ export async function fetchTopic(
     stageProgress(stage, onEvent)(1, 1);
     return result;
   };
-  const hits = await during('search', async () => {
-    const answered = await searchTopic(words, sources, asking);
-    if (answered === null) throw notSearched(words, sources);
-    return answered;
-  });
-  if (hits.length === 0) throw noHits(words);
-  if (sharedReferences(hits).filter(([, citedBy]) => citedBy > 1).length < minShared) {
-    throw tooFewReferences(words, hits.length, hits.filter(({ cites }) => cites.length > 0).length);
+  const onWait = (seconds: number): void =>
+    onEvent?.({
+      type: 'note',
+      level: 'info',
+      message: `OpenAlex is too busy for searches. Waiting ${seconds} s, as it asks.`,
+    });
+  const searched = await during('search', () => searchTopic(words, sources, asking, onWait));
+  if (searched === null) throw notSearched(words, sources);
+  const { hits, areGuesses } = searched;
+  const citing = hits.filter(({ cites }) => cites.length > 0).length;
+  const needed = areGuesses ? sharedByGuesses : sharedByHits;
+  const shared = sharedReferences(hits).filter(([, by]) => by >= Math.max(needed.hits, needed.share * citing));
+  if (shared.length < needed.works) {
+    const hasFailed = areGuesses && sources.some((source) => source.problems?.().length);
+    throw hasFailed
+      ? notSearched(words, sources, true)
+      : hits.length === 0
+        ? noHits(words)
+        : tooFewReferences(words, hits.length, citing);
   }
   const meanings = takesAllMeanings ? [] : meaningsOf(words, hits);
   if (meanings.length > 0) {

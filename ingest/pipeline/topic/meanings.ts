@@ -3,6 +3,7 @@ import { groupPhrases } from '../../../graph/lineage/clusters/group-phrases.ts';
 import { phrasesOf } from '../../../graph/lineage/clusters/text-phrases.ts';
 import type { TopicMeaning } from '../../../graph/model/topic.ts';
 import { distinctWords } from '../../../graph/model/words.ts';
+import { parseTerms } from '../../sources/search-terms.ts';
 import { type Hit, keysOf } from './search-topic.ts';
 
 /** Groups are joined while the links between them are this dense, relative to the links within the looser one. */
@@ -14,7 +15,8 @@ const maxWords = 2;
 
 /** Returns the meanings, the largest first; none if there is only one. */
 export function meaningsOf(words: string, hits: readonly Hit[]): TopicMeaning[] {
-  if (distinctWords(words).length > maxWords) return [];
+  // An operator says what is meant, too.
+  if (distinctWords(words).length > maxWords || 'operator' in parseTerms(words)) return [];
   const groups = separateGroups(hits.filter(({ cites }) => cites.length > 0));
   if (groups.length < 2) return [];
   const titles = groups.map((group) => group.map(({ record }) => record.title));

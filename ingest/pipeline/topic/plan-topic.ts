@@ -3,7 +3,7 @@ import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { type PlannedAsking, sumPlanned } from '../../sources/source-planner.ts';
 import type { OnlinePlan, PlannedStage } from '../online/plan-online.ts';
 import { topicSize } from './gather-topic.ts';
-import { topicSearch, topicSources } from './search-topic.ts';
+import { topicSearches, topicSources } from './search-topic.ts';
 import type { Topic } from './topic-list.ts';
 
 export function planTopic({ words }: Topic, sources: readonly MetadataSource[]): OnlinePlan {
@@ -15,12 +15,11 @@ export function planTopic({ words }: Topic, sources: readonly MetadataSource[]):
     isCounted: false,
     requests: [{ source: name, ...sumPlanned(parts) }],
   });
-  const searches = [{ limit: topicSearch.hits }, { limit: topicSearch.reviews, onlyReviews: true }];
   const recent = capabilities.filtersCitations === true ? [planner.citations(['work:0'], topicSize.recent)] : [];
   return {
-    papers: topicSearch.hits + topicSize.cited,
+    papers: topicSearches.hits.limit + topicSearches.mostCited.limit + topicSize.cited,
     stages: [
-      stage('search', ...searches.map((query) => planner.topic({ words, ...query }))),
+      stage('search', ...Object.values(topicSearches).map((query) => planner.topic({ words, ...query }))),
       stage('expand', planner.works(topicSize.cited + topicSize.further)),
       ...recent.map((part) => stage('citations', part)),
     ],

@@ -1,9 +1,9 @@
 /** Finds the papers that speak of a topic, with their reference lists, at the first source that answers. */
 
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
-import { distinctWords } from '../../../graph/model/words.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
+import { alternativesOf, fitsTerms, parseTerms } from '../../sources/search-terms.ts';
 import type { TopicQuery } from '../../sources/topic-query.ts';
 import { hasReferences } from '../online/found-works.ts';
 import type { Asking } from '../online/identify.ts';
@@ -15,7 +15,11 @@ export interface Hit {
   readonly isReview: boolean;
 }
 
-export const topicSearch = { hits: 200, reviews: 20 } as const;
+export const topicSearches = {
+  hits: { limit: 200 },
+  mostCited: { limit: 100, mostCited: true },
+  reviews: { limit: 20, onlyReviews: true },
+} as const;
 /** With fewer reference lists than this, other sources are asked for the missing ones. */
 const enoughLists = 40;
 /** Works without references that are kept: they may be the topic's books or latest preprints. */
@@ -28,43 +32,52 @@ export function topicSources(sources: readonly MetadataSource[]): MetadataSource
   return sources.filter(({ searchTopic }) => searchTopic !== undefined).sort((a, b) => order(a) - order(b));
 }
 
-/** Returns the hits, those with references first and otherwise in the source's order; null when no source answered. */
+/**
+ * Returns the hits, those with references first and otherwise in the source's order; null when no source answered.
+ * `areGuesses`: the source returns its best guesses for any text.
+ */
 export async function searchTopic(
   words: string,
   sources: readonly MetadataSource[],
   asking: Asking,
-): Promise<Hit[] | null> {
+  onWait: (seconds: number) => void,
+): Promise<{ readonly hits: Hit[]; readonly areGuesses: boolean } | null> {
   const able = topicSources(sources);
   for (const source of able) {
-    const search = (query: TopicQuery) =>
-      asking.stages.measure('search', source, source.planner?.topic(query), () =>
-        source.searchTopic!(query, asking.signal),
-      );
-    const results = await search({ words, limit: topicSearch.hits });
+    const [terms, areGuesses] = [parseTerms(words), source.capabilities.searchesForAllWords !== true];
+    const search = async (query: Omit<TopicQuery, 'words'>): Promise<SourceRecord[] | null> => {
+      let records: SourceRecord[] | null = null;
+      for (const text of areGuesses ? alternativesOf(terms) : [words]) {
+        const asked = { ...query, words: text, onWait };
+        const answer = await asking.stages.measure('search', source, source.planner?.topic(asked), () =>
+          source.searchTopic!(asked, asking.signal),
+        );
+        if (answer !== null) records = inTurns(records ?? [], answer);
+      }
+      return records;
+    };
+    const results = await search(topicSearches.hits);
     // Without credits the references could only be fetched one by one, which takes minutes.
     if (results === null && source.problems?.().at(-1)?.reason === 'budget') return null;
     if (results === null) continue;
+    const cited = (await search(topicSearches.mostCited)) ?? [];
     // A short answer has all the reviews already.
-    const hasMore = results.length >= topicSearch.hits / 2;
-    const reviews = (hasMore && (await search({ words, limit: topicSearch.reviews, onlyReviews: true }))) || [];
-    const all = [...new Map([...results, ...reviews].map((record) => [record.key, record])).values()];
-    const fitting = source.capabilities.searchesForAllWords === true ? all : all.filter(speaksOf(words));
+    const reviews = (results.length >= topicSearches.hits.limit / 2 && (await search(topicSearches.reviews))) || [];
+    const all = [...new Map([...inTurns(results, cited), ...reviews].map((record) => [record.key, record])).values()];
+    const fitting = all.filter(({ title, abstract }) => !areGuesses || fitsTerms(terms, `${title} ${abstract ?? ''}`));
     for (const record of fitting) asking.found.add(record, source);
     await fetchLists(fitting, source, able, asking);
     const hits = await toHits(fitting, new Set(reviews.map(({ key }) => key)), asking);
     const without = hits.filter(({ cites }) => cites.length === 0);
-    return [...hits.filter(({ cites }) => cites.length > 0), ...without.slice(0, maxWithoutReferences)];
+    const kept = [...hits.filter(({ cites }) => cites.length > 0), ...without.slice(0, maxWithoutReferences)];
+    return { hits: kept, areGuesses };
   }
   return null;
 }
 
-/** Some sources return their best guesses for any text. Of a long topic, one word in three may be missing. */
-function speaksOf(topic: string): (record: SourceRecord) => boolean {
-  const wanted = distinctWords(topic);
-  return ({ title, abstract }) => {
-    const own = new Set(distinctWords(`${title} ${abstract ?? ''}`));
-    return wanted.filter((word) => !own.has(word)).length <= Math.floor(wanted.length / 3);
-  };
+/** The first of each list, then the second of each, and so on. */
+function inTurns<T>(one: readonly T[], other: readonly T[]): T[] {
+  return [...one.flatMap((item, at) => [item, ...other.slice(at, at + 1)]), ...other.slice(one.length)];
 }
 
 /** The best source is asked for all hits that another one found; the rest only while lists are scarce. */

@@ -7,7 +7,8 @@ import { topicSources } from './search-topic.ts';
 
 const keyHint = 'set STEMMA_OPENALEX_KEY to a free key from https://openalex.org/settings/api';
 
-export function notSearched(words: string, sources: readonly MetadataSource[]): StemmaError {
+/** @param hasWeakHits another source answered in place of the one that failed */
+export function notSearched(words: string, sources: readonly MetadataSource[], hasWeakHits = false): StemmaError {
   const failure = (why: string, hint: string) =>
     new StemmaError('source-unavailable', `"${words}" was not fetched: ${why}.`, { hint });
   const able = topicSources(sources);
@@ -22,9 +23,10 @@ export function notSearched(words: string, sources: readonly MetadataSource[]): 
     );
   }
   const details = [...new Set(problems.map(({ detail }) => detail))].join('; ');
-  if (reasons.size === 1 && reasons.has('unreachable'))
+  if (!hasWeakHits && reasons.size === 1 && reasons.has('unreachable'))
     return failure('no source could be reached', `Try again when you are online (${details}).`);
-  return failure(`no source answered${details && ` (${details})`}`, `Try again in a few minutes, or ${keyHint}.`);
+  const why = hasWeakHits ? 'the hits of the sources that answered share too few references' : 'no source answered';
+  return failure(`${why}${details && ` (${details})`}`, `Try again in a few minutes, or ${keyHint}.`);
 }
 
 export function noHits(words: string): StemmaError {

@@ -64,7 +64,7 @@ export class CrossrefSource extends ApiSource {
   }
 
   protected override topicRequests(query: TopicQuery): ApiRequest[] {
-    return query.onlyReviews === true
+    return query.onlyReviews || query.mostCited
       ? []
       : [worksByCitation({ title: query.words, authors: [], year: null }, topicPageSize)];
   }

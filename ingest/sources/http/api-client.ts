@@ -55,6 +55,7 @@ interface Call {
   wasDoubted: boolean;
 }
 
+const longestWaitMs = 60_000;
 /** Rarely changes within a minute, so one retry serves all requests. */
 const lastingReasons: ReadonlySet<FailureReason> = new Set(['unreachable', 'redirected']);
 /** Concerns every request to the host, which is therefore parked. */
@@ -75,8 +76,10 @@ export class ApiClient {
   readonly #lane: Lane;
   readonly #breaker: Breaker;
   readonly #searchBreaker: Breaker;
+  readonly #optionalBreaker: Breaker;
   readonly #underWay = new Map<string, { answer: Promise<Answer>; signal: AbortSignal | undefined }>();
   #sendsKey: boolean;
+  #hasWaited = false;
   /** Whether the base URL leads to the API; unknown until the first answer. */
   #isApi: Promise<boolean> | boolean | undefined;
 
@@ -86,6 +89,7 @@ export class ApiClient {
     this.#options = options;
     this.#breaker = new Breaker(policy.name, policy.breaker, (until) => options.onParked?.(policy.name, until));
     this.#searchBreaker = new Breaker(policy.name, policy.breaker);
+    this.#optionalBreaker = new Breaker(policy.name, policy.breaker);
     this.#lane = new Lane(policy, options.clock);
     this.#sendsKey = (policy.identity?.credentialHeaders ?? []).length > 0;
   }
@@ -159,7 +163,7 @@ export class ApiClient {
   }
 
   async #fromHost(request: ApiRequest, signal: AbortSignal | undefined): Promise<Answer> {
-    const breaker = request.isSearch === true ? this.#searchBreaker : this.#breaker;
+    const breaker = request.isOptional ? this.#optionalBreaker : request.isSearch ? this.#searchBreaker : this.#breaker;
     const call: Call = { request, breaker, signal, isTrial: false, triedAt: 0, hadKey: false, wasDoubted: false };
     const throwIfParked = () => {
       for (const one of [this.#breaker, breaker]) one.throwIfParked(this.#options.clock.now());
@@ -169,7 +173,7 @@ export class ApiClient {
       try {
         return await this.#lane.depart(request.kind, () => this.#attempt(call), signal, throwIfParked);
       } catch (error) {
-        if (error instanceof TrialUnderWay) continue;
+        if (error instanceof TrialUnderWay || (await this.#waitedOnce(call, error))) continue;
         failures++;
         if (!isSourceFailure(error) || !this.#mayRetry(call, error, failures)) {
           if (isSourceFailure(error)) this.#gaveUp(breaker, error);
@@ -179,6 +183,18 @@ export class ApiClient {
         await this.#backOff(error, failures, signal);
       }
     }
+  }
+
+  async #waitedOnce({ request: { onWait }, signal }: Call, error: unknown): Promise<boolean> {
+    const { clock } = this.#options;
+    if (onWait === undefined || this.#hasWaited || !isSourceFailure(error) || error.reason !== 'parked') return false;
+    const wait = error.until! - clock.now();
+    if (wait > longestWaitMs) return false;
+    this.#hasWaited = true;
+    onWait(Math.ceil(wait / 1000));
+    // A timer may fire a little early, when the host is still parked.
+    await clock.sleep(wait + 50, signal);
+    return true;
   }
 
   async #backOff(error: SourceFailure, failures: number, signal: AbortSignal | undefined): Promise<void> {
@@ -201,6 +217,8 @@ export class ApiClient {
       return call.hadKey;
     }
     if (!isTransient(error)) return false;
+    const isSlow = error.reason === 'timeout' || (error.until ?? 0) > call.triedAt + 3000;
+    if (call.request.isOptional && (failures > 1 || isSlow)) return false;
     if (error.reason === 'throttled') {
       this.#lane.slowDown();
       return failures < triesWhenThrottled;
@@ -246,7 +264,7 @@ export class ApiClient {
     const bad = (what: string) => new SourceFailure(this.policy.name, 'bad-answer', `${what} (${status})`, { status });
     const content = contentOf(request, status, body);
     if (status === 200 && (content === undefined || request.isAnswer?.(content) === false)) {
-      throw bad('answers something other than what was requested');
+      throw bad('gives an incomplete or unexpected answer');
     }
     if (status === 200 && request.isDoubtful?.(content) === true && !call.wasDoubted) {
       call.wasDoubted = true;

@@ -51,6 +51,7 @@ const work = z.looseObject({
   referenced_works_count: number,
   cited_by_count: number,
   is_retracted: z.boolean().nullish().catch(null),
+  is_pulled: z.boolean().nullish().catch(null),
   biblio: record({ volume: text, issue: text, first_page: text, last_page: text }),
   primary_topic: record({ display_name: text }),
   keywords: list(z.looseObject({ display_name: text, score: number })),
@@ -103,7 +104,7 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
     referencesStatus: references === null ? 'unknown' : references.length > 0 ? 'known' : 'none-reported',
     reportedReferenceCount:
       references === null || references.length === 0 ? null : (data.referenced_works_count ?? null),
-    ...(data.is_retracted === true ? { retracted: true as const } : {}),
+    ...(data.is_retracted === true || data.is_pulled === true ? { retracted: true as const } : {}),
     ...citationCount(data.cited_by_count),
     ...copiesOf(data),
     ...printOf(data),

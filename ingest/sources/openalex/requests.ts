@@ -4,6 +4,7 @@
  */
 import type { ApiRequest } from '../http/api-request.ts';
 import type { CitingOptions, TitleQuery } from '../metadata-source.ts';
+import { parseTerms, type SearchTerms } from '../search-terms.ts';
 import { doiInPath, idIn } from '../shared/api-source.ts';
 import { type TopicQuery, topicPageSize } from '../topic-query.ts';
 
@@ -24,6 +25,7 @@ const fields = [
   'referenced_works_count',
   'cited_by_count',
   'is_retracted',
+  'is_pulled',
   'biblio',
   'primary_topic',
   'keywords',
@@ -40,6 +42,8 @@ const creditsAfterTopicSearch = 8;
 
 /** Without it, works of DataCite and of many repositories are left out. */
 const wholeCorpus = ['corpus', 'all'] as const;
+/** Without it, lists and searches leave out retracted and withdrawn works. */
+const withRetracted = ['include_pulled', 'true'] as const;
 
 /** @param id like `W123` or `pmid:123` */
 export function workById(id: string): ApiRequest {
@@ -57,7 +61,7 @@ export function worksByIds(ids: readonly string[]): ApiRequest {
 
 /** Works that have one of the values in a field. @param values at most `idsInBatch`, each of which `fitsFilter` */
 export function worksWith(field: string, values: readonly string[]): ApiRequest {
-  return list([['filter', `${field}:${values.join('|')}`], wholeCorpus], hasAnswered);
+  return list([['filter', `${field}:${values.join('|')}`], wholeCorpus, withRetracted], hasAnswered);
 }
 
 /** A comma or bar would end the value; it cannot be escaped. */
@@ -84,24 +88,32 @@ export function worksCiting(id: string, page: number, perPage: number, options: 
 export function worksByTitle({ title }: Pick<TitleQuery, 'title'>, limit: number): ApiRequest | null {
   const words = searchWords(title);
   if (words === '') return null;
-  return search([
-    ['search.title', words],
-    ['per_page', String(limit)],
-  ]);
+  return search([['search.title', words], withRetracted, ['per_page', String(limit)]]);
 }
 
-/** The pages of works that have all the words in title or abstract, by relevance and citations. */
-export function worksByTopic({ words, limit, onlyReviews }: TopicQuery): ApiRequest[] {
+/** The pages of works whose title or abstract fits the words. Relevance hardly depends on citations. */
+export function worksByTopic({ words, limit, onlyReviews, mostCited, onWait }: TopicQuery): ApiRequest[] {
+  const terms = parseTerms(words);
+  const choice = mostCited
+    ? (['sort', 'cited_by_count:desc'] as const)
+    : (['filter', onlyReviews ? 'type:review,has_references:true' : 'has_references:true'] as const);
   return Array.from({ length: Math.ceil(limit / topicPageSize) }, (_, at) => ({
     ...search([
-      ['search.title_and_abstract', searchWords(words)],
-      ...(onlyReviews === true ? [['filter', 'type:review'] as const] : []),
+      ['search.title_and_abstract', searchText(mostCited && 'words' in terms ? { ...terms, isPhrase: true } : terms)],
+      choice,
       ['page', String(at + 1)],
       ['per_page', String(Math.min(limit, topicPageSize))],
     ]),
     isAnswer: (content) => hasAnswered(content, at * topicPageSize),
     reserve: creditsAfterTopicSearch,
+    ...(onWait && { onWait }),
   }));
+}
+
+/** Operands are grouped, because the host's operators bind single words and have no precedence. */
+function searchText(terms: SearchTerms): string {
+  if ('operator' in terms) return `(${searchText(terms.left)}) ${terms.operator} (${searchText(terms.right)})`;
+  return terms.isPhrase ? `"${searchWords(terms.words)}"` : searchWords(terms.words);
 }
 
 function search(query: readonly (readonly [string, string])[]): ApiRequest {
@@ -137,7 +149,7 @@ function single(id: string): ApiRequest {
   };
 }
 
-function list(query: readonly (readonly [string, string])[], isAnswer?: (content: unknown) => boolean): ApiRequest {
+function list(query: readonly (readonly [string, string])[], isAnswer = isComplete): ApiRequest {
   const hasPage = query.some(([name]) => name === 'per_page');
   return {
     kind: 'request',
@@ -145,13 +157,22 @@ function list(query: readonly (readonly [string, string])[], isAnswer?: (content
     expects: 'json',
     query: [...query, ...(hasPage ? [] : [['per_page', '100'] as const]), ['select', fields]],
     cost: credits.list,
-    ...(isAnswer === undefined ? {} : { isAnswer }),
+    isAnswer,
   };
 }
 
 /** A page without works although some are counted is none. */
 function hasAnswered(content: unknown, before = 0): boolean {
-  return Array.isArray((content as { results?: unknown } | null)?.results) && !isEmptyThough(content, before);
+  return (
+    Array.isArray((content as { results?: unknown } | null)?.results) &&
+    !isEmptyThough(content, before) &&
+    isComplete(content)
+  );
+}
+
+/** A request that the host cuts off is answered with status 200 and a part of the results. */
+function isComplete(content: unknown): boolean {
+  return (content as { meta?: { timed_out?: unknown } } | null)?.meta?.timed_out !== true;
 }
 
 /** No works, although more than so many are counted. */

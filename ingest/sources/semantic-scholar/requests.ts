@@ -34,7 +34,7 @@ export function papersByIds(ids: readonly string[]): ApiRequest {
 
 /** Papers without their reference lists, with a sentence on each. @param ids at most `idsInBatch` */
 export function summariesByIds(ids: readonly string[]): ApiRequest {
-  return batch(ids, [...ofPaper, 'abstract', 'openAccessPdf', 'tldr']);
+  return { ...batch(ids, [...ofPaper, 'abstract', 'openAccessPdf', 'tldr']), isOptional: true };
 }
 
 function batch(ids: readonly string[], fields: readonly string[]): ApiRequest {

@@ -6,7 +6,7 @@ import type { Quote } from '../../../graph/model/citation.ts';
 import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { LookUpKey } from '../look-up-key.ts';
-import type { CitingOptions, SourceCapabilities, TitleQuery } from '../metadata-source.ts';
+import type { CitingOptions, SourceCapabilities, SourceOperation, TitleQuery } from '../metadata-source.ts';
 import { ApiSource, batches, idIn } from '../shared/api-source.ts';
 import { fetchWorks, type LookUpMethod } from '../shared/fetch-works.ts';
 import { repeated } from '../source-planner.ts';
@@ -63,19 +63,19 @@ export class SemanticScholarSource extends ApiSource {
   }
 
   protected override topicRequests(query: TopicQuery): ApiRequest[] {
-    return query.onlyReviews === true ? [] : [papersByTopic(query.words)];
+    return query.onlyReviews || query.mostCited ? [] : [papersByTopic(query.words)];
   }
 
   async citations(
     recordKey: string,
     limit: number,
     signal?: AbortSignal,
-    { skip }: CitingOptions = {},
+    { skip, forQuotes }: CitingOptions = {},
   ): Promise<readonly SourceRecord[]> {
     const found: SourceRecord[] = [];
     for (let offset: number | null = 0; offset !== null && offset < lastOffset && found.length < limit; ) {
       const request = citationsOf(idIn(recordKey), offset, skip === undefined ? Math.min(pageSize, limit) : pageSize);
-      const answer = await this.ask('citations', [recordKey], request, signal);
+      const answer = await this.ask(forQuotes ? 'influence' : 'citations', [recordKey], request, signal);
       if (answer?.status !== 200) break;
       const { items, drops, next } = mapCitationPage(answer.content, this.context);
       this.note(drops);
@@ -96,13 +96,13 @@ export class SemanticScholarSource extends ApiSource {
     const keys = [...new Set(works.flatMap((own) => own.find((key) => this.understands(key)) ?? []))];
     const summaries = new Map<LookUpKey, SourceRecord>();
     await fetchWorks(keys, {
-      ...this.fetching(lookUpBy(summariesByIds), signal),
+      ...this.fetching(lookUpBy(summariesByIds), signal, 'influence'),
       onWork: ({ record }, key) => summaries.set(key, withAliases(record, this.remembered(record.key)?.aliases)),
     });
     const records = new Map(keys.flatMap((key) => summaries.get(key) ?? []).map((record) => [record.key, record]));
     const references: SourceReference[] = [];
     for (const record of [...records.values()].slice(0, this.#listsInTime())) {
-      const list = await this.#listOf(record, signal);
+      const list = await this.#listOf(record, signal, 'influence');
       if (list === null || list.length === 0) continue;
       references.push(...list);
       records.set(record.key, { ...record, referencesStatus: 'known' });
@@ -145,7 +145,7 @@ export class SemanticScholarSource extends ApiSource {
     signal: AbortSignal | undefined,
   ): Promise<void> {
     for (const record of records) {
-      const references = await this.#listOf(record, signal);
+      const references = await this.#listOf(record, signal, 'references');
       if (references === null) return;
       this.rememberReferences(record.key, references);
     }
@@ -155,12 +155,13 @@ export class SemanticScholarSource extends ApiSource {
   async #listOf(
     { key, reportedReferenceCount }: SourceRecord,
     signal: AbortSignal | undefined,
+    operation: SourceOperation,
   ): Promise<SourceReference[] | null> {
     // Lines come twice at times, within a page or on the next.
     const references = new Map<string, SourceReference>();
     for (let offset: number | null = 0; offset !== null && offset < lastOffset; ) {
       const request = referencesOf(idIn(key), offset, reportedReferenceCount ?? 0);
-      const answer = await this.ask('references', [key], request, signal);
+      const answer = await this.ask(operation, [key], request, signal);
       if (answer?.status !== 200) return null;
       const page = mapReferencePage(answer.content, key, offset, this.context);
       this.note(page.drops);

@@ -150,7 +150,11 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   /** A look-up whose works are remembered and whose failures are noted. */
-  protected fetching(method: LookUpMethod, signal: AbortSignal | undefined): Fetching {
+  protected fetching(
+    method: LookUpMethod,
+    signal: AbortSignal | undefined,
+    operation: SourceOperation = 'look-up',
+  ): Fetching {
     return {
       method,
       signal,
@@ -159,7 +163,7 @@ export abstract class ApiSource implements MetadataSource {
       isMinor: (key) => this.#minor.has(key),
       onWork: (work, key) => this.remember(work, key),
       onDrops: (drops) => this.note(drops.filter(({ reason }) => reason !== 'placeholder')),
-      onFailure: (keys, failure) => this.#noteFailure('look-up', keys, failure),
+      onFailure: (keys, failure) => this.#noteFailure(operation, keys, failure),
     };
   }
 
@@ -250,7 +254,7 @@ export abstract class ApiSource implements MetadataSource {
     signal: AbortSignal | undefined,
   ): Promise<Answer | null> {
     try {
-      const answer = await this.client.ask(request, signal);
+      const answer = await this.client.ask({ ...request, isOptional: operation === 'influence' }, signal);
       if (answer.status !== 200 && answer.status !== 404)
         this.note([{ what: subjects[0]!, reason: 'question-refused' }]);
       return answer;

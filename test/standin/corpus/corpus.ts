@@ -2,8 +2,9 @@
 
 import { fold, searchWords } from '../../../graph/model/folding.ts';
 import { parseArxivId } from '../../../graph/model/identifiers.ts';
-import { distinctWords, stem } from '../../../graph/model/words.ts';
+import { distinctWords } from '../../../graph/model/words.ts';
 import { hexOf } from '../seeded.ts';
+import { parseSearch, stemmed } from './search-text.ts';
 
 export type PaperType = 'paper-conference' | 'article-journal' | 'article' | 'report' | 'thesis' | 'chapter' | 'book';
 
@@ -43,6 +44,8 @@ export interface Filing {
   readonly mergedId?: string;
   /** OpenAlex lists it only with `corpus=all`. */
   readonly isOutsideCore?: true;
+  /** OpenAlex calls it withdrawn. Like a retracted work, it is listed only with `include_pulled=true`. */
+  readonly isPulled?: true;
   /** OpenAlex has deleted it; reference lists still have its id. */
   readonly isDeleted?: true;
   /** What OpenAlex says instead of the truth: another paper's title, or a repost's DOI and year. */
@@ -192,23 +195,26 @@ export class Corpus {
   }
 
   /**
-   * Papers that have every word in title or abstract, stemmed and without stop words, best first. Ranked as OpenAlex does:
-   * relevance, doubled for the whole phrase, times 1 + √citations.
+   * Papers whose title or abstract fits a search, best first. Ranked as OpenAlex does: a word in the abstract weighs a tenth
+   * of one in the title, the whole phrase doubles the score, and citations add half at most.
    */
   aboutTopic(text: string): StandinPaper[] {
-    const stemmed = (words: string): string => ` ${searchWords(words).map(stem).join(' ')} `;
     this.#texts ??= this.papers.map(({ title, abstract }) => ({
       title: stemmed(title),
       all: stemmed(`${title} ${abstract ?? ''}`),
     }));
-    const [words, phrase] = [distinctWords(text).map((word) => ` ${word} `), stemmed(text)];
+    const [fits, words, phrase] = [parseSearch(text), distinctWords(text).map((word) => ` ${word} `), stemmed(text)];
+    const relevance = (own: string): number =>
+      words.filter((word) => own.includes(word)).length * (own.includes(phrase) ? 2 : 1);
     const score = (paper: StandinPaper): number => {
       const { title, all } = this.#texts![paper.index]!;
-      const relevance = words.length + words.filter((word) => title.includes(word)).length;
-      return relevance * (all.includes(phrase) ? 2 : 1) * (1 + Math.sqrt(this.citationCount(paper)));
+      const citations = this.citationCount(paper);
+      // As in BM25, a word counts more in a short title.
+      const brevity = 2.2 / (1.3 + 0.09 * title.split(' ').length);
+      return (relevance(title) * brevity + relevance(all) / 10) * (1 + (0.5 * citations) / (citations + 100));
     };
     return this.papers
-      .filter(({ index }) => words.length > 0 && words.every((word) => this.#texts![index]!.all.includes(word)))
+      .filter(({ index }) => fits(this.#texts![index]!.all))
       .map((paper) => ({ paper, score: score(paper) }))
       .sort((a, b) => b.score - a.score || a.paper.index - b.paper.index)
       .map(({ paper }) => paper);

@@ -41,6 +41,10 @@ export interface Conditions {
   readonly isArxivFull?: boolean | 406;
   /** OpenAlex is under load and refuses keyless searches with this status. */
   readonly refusesSearches?: 429 | 503;
+  /** For so many milliseconds from the first refusal; for good unless given. */
+  readonly refusesForMs?: number;
+  /** OpenAlex cuts so many searches off: each answers with a sixth of its hits, and `meta.timed_out`. */
+  readonly timedOutSearches?: number;
   /** OpenAlex's daily budget without a key; 1,000 unless given. */
   readonly keylessCredits?: number;
   /** DBLP answers with a bot challenge and this status. */

@@ -19,11 +19,14 @@ export function openalexService({
   key,
   holes,
   refusesSearches,
+  refusesForMs = Number.POSITIVE_INFINITY,
+  timedOutSearches = 0,
   keylessCredits = 1_000,
 }: ServiceSetting): Service {
   const pace = new Pace();
   const budgets = { keyless: new DailyBudget(keylessCredits), keyed: new DailyBudget(10_000) };
   const works = new Works(corpus, holes);
+  let refusesUntil: number | undefined;
 
   function kindOf({ path, query }: StandinRequest) {
     if (path !== '/works') return { kind: 'single', cost: 0 };
@@ -39,7 +42,8 @@ export function openalexService({
     if (!pace.take(given ?? '', { limit: given === undefined ? 10 : 30, ms: 1_000 }, at)) {
       return refused('requests per second. Please slow down', 1);
     }
-    if (refusesSearches !== undefined && given === undefined && cost === 10) {
+    if (cost === 10) refusesUntil ??= at + refusesForMs;
+    if (refusesSearches !== undefined && given === undefined && cost === 10 && at < refusesUntil!) {
       const wait = { 'retry-after': refusesSearches === 429 ? '30' : '60' };
       return {
         refusal: json({ error: 'Anonymous search is paused under load.' }, refusesSearches, wait),
@@ -59,7 +63,7 @@ export function openalexService({
   function answer(request: StandinRequest): Answer {
     const { path, query, target } = request;
     if (target.length > longestRequestLine) return bad('Request line is too long.');
-    if (path === '/works') return works.list(query);
+    if (path === '/works') return works.list(query, kindOf(request).kind === 'search' && timedOutSearches-- > 0);
     const id = decoded(path.slice('/works/'.length));
     const paper = works.find(id.replace(/^doi:/, ''));
     return paper === undefined ? notFound() : json(works.write(paper));
@@ -105,19 +109,22 @@ class Works {
     return /^W\d/.test(id) || this.#doi(paper) === id.toLowerCase() ? paper : undefined;
   }
 
-  list(query: URLSearchParams): Answer {
+  list(query: URLSearchParams, isTimedOut: boolean): Answer {
     const found = this.#found(query);
     if (!Array.isArray(found)) return found;
     const isByDate = query.get('sort') === 'publication_date:desc';
     const rank = (paper: StandinPaper) => (isByDate ? (paper.year ?? 0) : this.#corpus.citationCount(paper));
     const isListed = (paper: StandinPaper) =>
-      this.#has(paper) && (!paper.filing.isOutsideCore || query.get('corpus') === 'all');
-    const sorted = found.filter(isListed);
-    if (!query.has(topicSearch)) sorted.sort((a, b) => rank(b) - rank(a) || a.index - b.index);
+      this.#has(paper) &&
+      (!paper.filing.isOutsideCore || query.get('corpus') === 'all') &&
+      (!isPulled(paper) || query.get('include_pulled') === 'true');
+    const sorted = found.filter(isListed).filter((_, at) => !isTimedOut || at % 6 === 5);
+    if (!query.has(topicSearch) || query.has('sort')) sorted.sort((a, b) => rank(b) - rank(a) || a.index - b.index);
     const perPage = Number(query.get('per_page') ?? 25);
     const from = (Number(query.get('page') ?? 1) - 1) * perPage;
     const results = sorted.slice(from, from + perPage).map((paper) => this.write(paper));
-    return jsonPage(results, sorted.length, (items, count) => ({ meta: { count, per_page: perPage }, results: items }));
+    const meta = { per_page: perPage, ...(isTimedOut && { timed_out: true }) };
+    return jsonPage(results, sorted.length, (items, count) => ({ meta: { count, ...meta }, results: items }));
   }
 
   write(paper: StandinPaper): Record<string, unknown> {
@@ -154,6 +161,7 @@ class Works {
       abstract_inverted_index: abstract === null ? null : Object.fromEntries([[abstract, [0]]]),
       ...links,
       is_retracted: paper.retracted,
+      is_pulled: isPulled(paper),
       biblio: { volume: null, issue: null, first_page: '1', last_page: '12' },
       primary_topic: { display_name: 'Distributed systems and fault tolerance' },
       keywords: [{ display_name: 'Replication', score: 0.6 }],
@@ -165,8 +173,13 @@ class Works {
     if (query.has('search.title')) return this.#corpus.withTitle(query.get('search.title')!);
     if (topic === null) return this.#filtered(filter ?? '');
     if (/[*?|]/.test(topic)) return bad('Wildcards require exact search.');
-    if (filter !== null && filter !== 'type:review') return notCovered(`OpenAlex's filter ${filter} in a search`);
-    return this.#corpus.aboutTopic(topic).filter(({ filing }) => filter === null || filing.isReview);
+    const tests = {
+      'type:review': ({ filing }) => filing.isReview,
+      'has_references:true': (paper) => this.#references(paper).length > 0,
+    };
+    const filters = filter?.split(',') ?? [];
+    if (filters.some((one) => !(one in tests))) return notCovered(`OpenAlex's filter ${filter} in a search`);
+    return this.#corpus.aboutTopic(topic).filter((paper) => filters.every((one) => tests[one](paper)));
   }
 
   #filtered(filter: string): StandinPaper[] | Answer {
@@ -220,6 +233,10 @@ class Works {
         : [];
     return [...linked, ...lost].sort().map((id) => `${site}/${id}`);
   }
+}
+
+function isPulled({ retracted, filing }: StandinPaper): boolean {
+  return retracted || filing.isPulled === true;
 }
 
 function arxivCopy(id: string) {

@@ -69,9 +69,16 @@ describe('progress', () => {
     now = 2000;
     onEvent(stage(3));
     onEvent(stage(100));
+    const dblp = { sent: 0, fromCache: 0, answered: 0, failed: 0, budgetLeft: 0.9 };
     expect(told.filter(({ type }) => type === 'requests')).toEqual([
-      { type: 'requests', sources: { online: { sent: 0, fromCache: 0, answered: 0, failed: 0, budgetLeft: 0.9 } } },
-      { type: 'requests', sources: { online: { sent: 3, fromCache: 0, answered: 0, failed: 0, budgetLeft: 0.9 } } },
+      {
+        type: 'requests',
+        sources: { online: { sent: 0, fromCache: 0, answered: 0, failed: 0, budgetLeft: 0.9 }, dblp },
+      },
+      {
+        type: 'requests',
+        sources: { online: { sent: 3, fromCache: 0, answered: 0, failed: 0, budgetLeft: 0.9 }, dblp },
+      },
     ]);
   });
 

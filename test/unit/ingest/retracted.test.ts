@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { planInWords } from '../../../cli/text/answers/plan.ts';
 import { drawOutline, drawTree } from '../../../cli/text/tree-text.ts';
 import { paperDetails } from '../../../graph/answers/paper.ts';
 import { exportPapers } from '../../../graph/export/export-papers.ts';
@@ -43,7 +44,7 @@ describe('a retracted paper', () => {
     expect(mapOpenAlex(work, { thisYear: 2026 }).items[0]!.record.retracted).toBe(retracted);
   });
 
-  it('is marked in answers, the tree, BibTeX and the account of its merge, and nothing else is', async () => {
+  it('is marked in answers, the plan, the tree, BibTeX and the account of its merge, and nothing else is', async () => {
     const { engine, stores } = await engineWithRetracted('small:live');
     const live = 'doi:10.1145/1281100.1281103';
     expect(paperDetails.parse(await engine.paper(live)).retracted).toBe(true);
@@ -52,6 +53,8 @@ describe('a retracted paper', () => {
     expect(answer.papers.filter(({ paper }) => paper.retracted === true).map(({ paper }) => paper.id)).toEqual([live]);
     expect(drawTree(answer, 160).match(/✕ .*?(?=\s{2}|$)/gm)).toHaveLength(1);
     expect(drawOutline(answer).match(/.*\(retracted\)/g)).toEqual([expect.stringContaining('Paxos Made Live')]);
+    const plan = planInWords(await engine.plan({ of: (await engine.subjects(live))[0] }));
+    expect(plan.match(/.*\(retracted\)/g)).toEqual([expect.stringContaining('Paxos Made Live')]);
     const bibtex = exportPapers(await engine.storedPapers([live, 'doi:10.1145/279227.279229']), 'bibtex');
     expect(bibtex.match(/note = \{Retracted\}/g)).toHaveLength(1);
     const { fields } = await whyMerged(stores, live);

@@ -93,6 +93,63 @@ describe('a topic', () => {
     expect(online.missing.filter(({ operation }) => operation !== 'search')).toEqual([]);
   });
 
+  it.each([429, 503])('waits once for OpenAlex when it refuses with %d, and says so', async (refusesSearches) => {
+    const { fetch, events, mock } = await hosts(transport, { refusesSearches, refusesForMs: 30_000 });
+    expect((await fetch('optimal transport')).online.missing).toEqual([]);
+    expect(events.filter(({ type }) => type === 'note').map(({ message }) => message)).toEqual([
+      `OpenAlex is too busy for searches. Waiting ${refusesSearches === 429 ? 30 : 60} s, as it asks.`,
+    ]);
+    expect(new Set(mock.log.map(({ service }) => service))).toEqual(new Set(['openalex']));
+  });
+
+  it('is searched again when the host cut the search off, which is never cached', async () => {
+    const { fetch } = await hosts(transport, { timedOutSearches: 6 });
+    await expect(fetch('optimal transport', { names: ['openalex'] })).rejects.toThrow('incomplete');
+    expect((await fetch('optimal transport', { names: ['openalex'] })).topics).toMatchObject([{ hits: 41 }]);
+  });
+
+  it('has its most cited work, although relevance ranks it behind 200 others', async () => {
+    const entries = madeUpTopic('gene drives', { hits: 440 });
+    const citers = Array.from({ length: 5 }, (_, at) => ({ title: `Elsewhere, number ${at}`, doi: `10.1234/e${at}` }));
+    const famous = { title: 'Selfish elements', doi: '10.1234/famous', abstract: 'On gene drives.' };
+    const { fetch, store } = await hosts([
+      ...entries,
+      famous,
+      ...citers.map((one) => ({ ...one, references: [famous] })),
+    ]);
+    await fetch('gene drives');
+    expect(store.library.papers.find(['doi:10.1234/famous']).size).toBe(1);
+  });
+
+  describe.each([['openalex'], ['s2']])('with operators, at %s', (name) => {
+    const turned = madeUpTopic('transformer of power', { hits: 30 });
+    const entries = [
+      ...madeUpTopic('power transformer'),
+      ...madeUpTopic('vision transformer', { hits: 20 }),
+      ...turned,
+    ];
+
+    it.each([
+      ['transformer NOT power', 'transformer', ['vision transformer']],
+      ['"power transformer" (all meanings)', 'power transformer', ['power transformer']],
+      [
+        '"power transformer" OR vision transformer',
+        'power transformer or vision transformer',
+        ['power transformer', 'vision transformer'],
+      ],
+      [
+        '(vision OR power) AND NOT “power transformer”',
+        'vision or power',
+        ['transformer of power', 'vision transformer'],
+      ],
+    ])('takes the hits of %s', async (words, title, surveys) => {
+      const { fetch, listed } = await hosts(entries);
+      expect((await fetch(words, { names: [name] })).lists).toMatchObject([{ title }]);
+      const found = listed().flatMap((one) => /^A survey of (.*)/.exec(one)?.[1] ?? []);
+      expect(found.sort()).toEqual(surveys);
+    });
+  });
+
   it('keeps odd titles and DOIs in its list', async () => {
     const odd = ['On [brackets] & *stars* <i>', 'Software, video and blog: a course', '1. A `tool` | for $x_1$'];
     const renamed = new Map(
@@ -121,8 +178,26 @@ describe('a topic that cannot be fetched', () => {
     expect([store.library.lists.all(), store.library.papers.count()]).toEqual([[], 0]);
   });
 
-  it('is refused without words', () => {
-    expect(() => topicList(' "?" ')).toThrow('The topic has no words.');
+  it.each([
+    [' "?" ', 'has no words'],
+    ['NOT vision', 'lacks words beside an operator'],
+    ['vision OR', 'lacks words beside an operator'],
+    ['(vision OR image transformer', 'does not close a parenthesis'],
+    ['vision) OR transformer', 'closes a parenthesis'],
+  ])('is refused when it is %s', (words, message) => {
+    expect(() => topicList(words)).toThrow(message);
+  });
+
+  it('is refused when the hits of another source share only a few methods', async () => {
+    const methods = [1, 2, 3, 4].map((n) => ({ title: `Sequencing ribosomal RNA, part ${n}`, doi: `10.1234/m${n}` }));
+    const guesses = Array.from({ length: 40 }, (_, at) => ({
+      ...{ title: `Ecology of species ${at}`, doi: `10.1234/g${at}` },
+      references: [...(at < 8 ? methods : []), { title: `A note on species ${at}`, doi: `10.1234/n${at}` }],
+    }));
+    const { fetch, store, events } = await hosts(guesses, { refusesSearches: 503, crowding: 1 });
+    await expect(fetch('ecology')).rejects.toThrow(/share too few references .*too busy for searches/);
+    expect(events.filter(({ type }) => type === 'note')).toHaveLength(1);
+    expect(store.library.papers.count()).toBe(0);
   });
 
   it('names its meanings, each of which can be fetched, and so can all together', async () => {

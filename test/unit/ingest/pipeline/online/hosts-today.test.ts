@@ -63,6 +63,22 @@ describe('OpenAlex', () => {
     expect(seconds).toBeLessThan(5);
   });
 
+  it('gives retracted and withdrawn works to a batch, to a title search and as references', async () => {
+    const gone = [study(40, { retracted: true }), study(41, { filing: { isPulled: true } })];
+    const [byTitle, reference] = [study(42, { retracted: true }), study(43, { retracted: true })];
+    const hosts = await mockHosts([
+      ...cited,
+      ...gone,
+      byTitle,
+      reference,
+      study(44, { references: [...studies(50, 9), reference] }),
+    ]);
+    await hosts.ingest([...[...gone, ...cited].map(({ doi }) => doi), byTitle.title, '10.1234/44'], { names });
+    const findings = (await hosts.check()).filter(({ kind }) => kind === 'retracted');
+    expect(findings.map(({ line }) => line)).toEqual([1, 2, 15]);
+    expect(await hosts.paper('doi:10.1234/43')).toMatchObject({ retracted: true });
+  });
+
   it('keeps credits for references, and searches for the rest as soon as there is a key', async () => {
     const hosts = await mockHosts(field, { keylessCredits: 30 });
     const keyless = await hosts.ingest(['10.1234/20', ...titles], { names });

@@ -104,6 +104,17 @@ it('requests dead reference ids singly only among the most cited, and counts the
   expect(await hosts.references('doi:10.1234/2')).toHaveLength(1);
 });
 
+it('does not wait for citing sentences when Semantic Scholar refuses, and says that only they are missing', async () => {
+  const paper = study(1, { references: studies(2, 3) });
+  const hosts = await mockHosts([paper, study(9, { references: [paper] })], { crowding: 1 });
+  const parts = await hosts.ingest(['10.1234/1']);
+  expect(parts.missing).toEqual([]);
+  expect(parts.seconds).toBeLessThan(5);
+  const said = describeOnline(parts, { open: { sources: [], registrations, withoutKey: new Set(['s2']) } }).join(' ');
+  expect(said).toMatch(/did not send all citing sentences.*too many requests.*STEMMA_S2_KEY/);
+  expect(said).not.toMatch(/preprints|Missing/);
+});
+
 it('says that preprints lack their citations when Semantic Scholar refuses, and names the key and --pdfs', async () => {
   const hosts = await mockHosts([{ ...thought, filing: {} }], { crowding: 1 });
   const parts = await hosts.ingest(['arXiv:2201.11903']);
