@@ -5,6 +5,7 @@
  */
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { crc32 } from 'node:zlib';
 import { build } from 'rolldown';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -31,10 +32,18 @@ export async function bundle() {
     cwd: root,
     input: Object.fromEntries(programs.map((name) => [name, `${name}.ts`])),
     platform: 'node',
+    transform: { define: { STEMMA_BUILD: String(sourcesHash()) } },
     treeshake: { moduleSideEffects: false },
     external: Object.keys({ ...dependencies, ...devDependencies }).map((name) => new RegExp(`^${name}(/|$)`)),
     output: { dir: 'dist', chunkFileNames: 'cli/[name]-[hash].js', sourcemap: true },
   });
+}
+
+/** Cache files hold what the code in `graph` computed, and name the build that made them. */
+function sourcesHash() {
+  const sources = readdirSync(`${root}graph`, { recursive: true }).filter((name) => name.endsWith('.ts'));
+  const files = ['package.json', ...sources.sort().map((name) => `graph/${name}`)];
+  return files.reduce((sum, name) => crc32(readFileSync(root + name), sum), 0);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -1,10 +1,12 @@
-/** A library with the demo, ingested at build time. A first start copies it instead of ingesting; it is only a cache. */
+/** A library with the demo, its snapshot and its clusters, made at build time. A first start copies them; they are only a cache. */
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { link, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { bundledFolder } from '../data/index.ts';
+import { isCacheFile } from '../graph/engine/memory/cache-files.ts';
+import { openEngine } from '../graph/index.ts';
 import { releaseClosedFiles } from '../graph/sqlite/closed-files.ts';
 import type { IngestReport, Stores } from '../ingest/index.ts';
 import { type Config, readConfig } from './config.ts';
@@ -33,6 +35,9 @@ export async function prepareDemo(folder = builtFolder(), given?: IngestPlan): P
     stores.library.copyWithoutId(join(folder, 'stemma.db'));
     const prepared = { data: dataHash(plan), library: stores.library.notes.state().library, report };
     await writeFile(join(folder, 'demo.json'), JSON.stringify(prepared));
+    const engine = openEngine({ store: stores.graph, snapshotDir: home });
+    await engine.clusters({}).finally(() => engine.close());
+    await copyCache(home, folder);
   } finally {
     await closeStores(stores);
     await releaseClosedFiles();
@@ -56,11 +61,18 @@ export async function copyDemo(
     const prepared = JSON.parse(await readFile(join(folder, 'demo.json'), 'utf8')) as PreparedDemo;
     if (prepared.data !== dataHash(plan ?? (await bundledPlan()))) return null;
     await copyToNewFile(join(folder, 'stemma.db'), library);
+    // Without these, the first questions only take longer.
+    await copyCache(folder, dirname(library)).catch(() => {});
     return prepared;
   } catch {
     // The ingest reports what is wrong with the home.
     return null;
   }
+}
+
+async function copyCache(source: string, folder: string): Promise<void> {
+  for (const name of (await readdir(source)).filter(isCacheFile))
+    await copyToNewFile(join(source, name), join(folder, name));
 }
 
 /** The file appears whole or not at all, and never replaces one that another process has made meanwhile. */

@@ -13,13 +13,9 @@ import {
   readBundledSystems,
 } from '../../app/session.ts';
 import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
-import type { Engine } from '../../graph/index.ts';
 import type { ServedWorkspace } from '../../server/index.ts';
 import { clusterInWorker } from '../cluster-in-worker.ts';
 import { runInProcess } from '../run/job-process.ts';
-
-/** The page's first question for clusters. */
-const pageClusters = { stubs: true } as const;
 
 export async function serveCommand(options: Overrides): Promise<void> {
   const config = configure(options);
@@ -48,7 +44,7 @@ export async function serve(config: Config, opened: Opened): Promise<void> {
     // Before the address is out: whoever reads it may send a signal at once.
     const stop = asked();
     process.stdout.write(`Stemma is at ${server.url} (Ctrl-C ends it)\n`);
-    void warmUp(first.engine);
+    first.prepare();
     await stop;
     await server.close();
   } finally {
@@ -56,15 +52,32 @@ export async function serve(config: Config, opened: Opened): Promise<void> {
   }
 }
 
-async function serveWorkspace(config: Config, opened: Opened, ingests: PQueue): Promise<ServedWorkspace> {
+async function serveWorkspace(
+  config: Config,
+  opened: Opened,
+  ingests: PQueue,
+): Promise<ServedWorkspace & { prepare(): void }> {
   const { Jobs, resumeJobs } = await import('../../server/index.ts');
   const worker = clusterInWorker(config);
   const engine = openConfiguredEngine(config, opened, { clusterElsewhere: worker.cluster });
   const run = runInProcess(config, process.argv[1]!);
-  const jobs = new Jobs((task, options) => ingests.add(() => engine.whileChanging(() => run(task, options))));
   const ended = new AbortController();
+  let preparing = new AbortController();
+  /** Loads the graph and finds its clusters in advance. Ignores failures: the first question reports them. */
+  const prepare = () => {
+    preparing.abort();
+    preparing = new AbortController();
+    if (!ended.signal.aborted) engine.clusters({}, preparing.signal).catch(() => {});
+  };
+  const jobs = new Jobs((task, options) =>
+    ingests.add(() => {
+      preparing.abort();
+      return engine.whileChanging(() => run(task, options)).finally(prepare);
+    }),
+  );
   const close = async () => {
     ended.abort();
+    preparing.abort();
     await jobs.close();
     await worker.close();
     await engine.close();
@@ -78,25 +91,13 @@ async function serveWorkspace(config: Config, opened: Opened, ingests: PQueue): 
     await close();
     throw error;
   }
-  return { config, engine, library, jobs, close };
+  return { config, engine, library, jobs, close, prepare };
 }
 
 async function openLog() {
   const { pino } = await import('pino');
   // A service keeps a line for each request; a person at a terminal would lose sight of what matters.
   return pino({ level: process.env.LOG_LEVEL ?? (process.stderr.isTTY ? 'warn' : 'info') }, pino.destination(2));
-}
-
-/**
- * Loads the graph and computes the page's clusters in advance. Ignores failures: the first question will report them.
- */
-async function warmUp(engine: Engine): Promise<void> {
-  try {
-    await engine.warmUp();
-    await engine.clusters(pageClusters);
-  } catch {
-    // The first question reports it.
-  }
 }
 
 function asked(): Promise<void> {

@@ -28,7 +28,7 @@ export interface EngineOptions {
   readonly store: GraphStore;
   /** Where papers have their records and entries their reasons; answers leave them out without it. */
   readonly library?: LibraryView | undefined;
-  /** Folder for the snapshot of the arrays, made when absent. None: the arrays are built from the store on every start. */
+  /** Folder for the snapshot of the arrays and for clusters, made when absent. None: both are computed on every start. */
   readonly snapshotDir?: string;
   /** Receives a warning when the snapshot cannot be used or written; answers do not depend on it. */
   readonly onWarning?: (message: string) => void;

@@ -1,13 +1,13 @@
-/** Opens the engine: it owns the store, the arrays and the snapshot file beside them. */
+/** Opens the engine: it owns the store, the arrays and the cache files beside them. */
 
 import type { System } from '../model/system.ts';
 import { understand } from '../questions/understand.ts';
 import { clusterTurns } from './cluster-turns.ts';
 import type { Engine, EngineOptions, QueryContext } from './engine.ts';
+import { openCacheFiles } from './memory/cache-files.ts';
 import { GraphHolder } from './memory/graph-holder.ts';
 import type { LoadedGraph } from './memory/loaded-graph.ts';
 import { defaultMaxCitations, defaultScopeLimits } from './memory/scope.ts';
-import { openSnapshotFile } from './memory/snapshot-file.ts';
 import { VersionCache } from './memory/version-cache.ts';
 import { findPapers } from './names/find-papers.ts';
 import { findMeanings, findSubjects } from './names/find-subjects.ts';
@@ -41,8 +41,8 @@ export function openEngine({
   clusterElsewhere,
   library,
 }: EngineOptions): ChangingEngine {
-  const snapshot = snapshotDir === undefined ? undefined : openSnapshotFile(store, snapshotDir, onWarning);
-  const holder = new GraphHolder(store, snapshot, { maxCitations, scopeLimits });
+  const cache = snapshotDir === undefined ? undefined : openCacheFiles(store, snapshotDir, onWarning);
+  const holder = new GraphHolder(store, cache, { maxCitations, scopeLimits });
   const answers = new VersionCache<unknown>(8);
   const systemsByVersion = new VersionCache<readonly System[]>(1);
   const systemsIn = ({ version }: Pick<LoadedGraph, 'version'>) =>
@@ -66,7 +66,7 @@ export function openEngine({
     const index = (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store);
     return new GraphNames(store, named, index, await knownConcepts());
   };
-  const clusters = clusterTurns(store, clusterElsewhere, () => holder.save());
+  const clusters = clusterTurns(store, cache, clusterElsewhere, () => holder.save());
   const contextOf = (loaded: LoadedGraph, signal: AbortSignal | undefined): QueryContext => ({
     signal,
     topicQuestions,

@@ -8,6 +8,7 @@ import { timesCited } from '../../lineage/arrays/citation-graph.ts';
 import type { WordIndex } from '../../lineage/facts/title-words.ts';
 import { isStemmaError, StemmaError } from '../../model/errors.ts';
 import type { GraphStore, StoreStats } from '../../store/graph-store.ts';
+import type { CacheFiles } from './cache-files.ts';
 import { followChanges, hasAllPapers } from './follow-changes.ts';
 import { fitsStore, type HeldGraph, readHeldGraph } from './held-graph.ts';
 import { toFacts } from './load-facts.ts';
@@ -16,7 +17,6 @@ import { nextTurn } from './next-turn.ts';
 import { type NamedPapers, readNamedPapers } from './paper-names.ts';
 import { reasonFor, refusal, type ScopeLimits } from './scope.ts';
 import type { ScopeRequest } from './scope-walks.ts';
-import type { SnapshotFile } from './snapshot-file.ts';
 
 /** What a question needs when the graph is too large to be held in memory. */
 export type Need =
@@ -32,13 +32,15 @@ export interface HolderOptions {
   readonly scopeLimits: ScopeLimits;
 }
 
+/** It names no data, because an older one is still of use: `#follow` checks it and brings it up to date. */
+const snapshot = { kind: 'snapshot' } as const;
 const attempts = 3;
 /** Save the snapshot after this long without a change. */
 const quietMs = 60_000;
 
 export class GraphHolder {
   readonly #store: GraphStore;
-  readonly #snapshot: SnapshotFile | undefined;
+  readonly #cache: CacheFiles | undefined;
   readonly #options: HolderOptions;
   #size: (Pick<StoreStats, 'papers' | 'citations'> & { readonly version: number }) | undefined;
   #loaded: LoadedGraph | undefined;
@@ -48,9 +50,9 @@ export class GraphHolder {
   #changes = 0;
   #saving: { readonly save: () => void; readonly timer: NodeJS.Timeout } | undefined;
 
-  constructor(store: GraphStore, snapshot: SnapshotFile | undefined, options: HolderOptions) {
+  constructor(store: GraphStore, cache: CacheFiles | undefined, options: HolderOptions) {
     this.#store = store;
-    this.#snapshot = snapshot;
+    this.#cache = cache;
     this.#options = options;
   }
 
@@ -201,7 +203,7 @@ export class GraphHolder {
 
   /** Brings the held graph, or else the snapshot, up to date. Returns null if the whole store has to be read. */
   async #follow(version: number): Promise<HeldGraph | null> {
-    const former = this.#held ?? (await this.#snapshot?.read());
+    const former = this.#held ?? (await this.#cache?.read<HeldGraph>(snapshot));
     if (former === undefined || former.version > version) return null;
     if ((await this.#store.markOf(former.version)) !== former.mark) return null;
     // Nothing proves that the store's changes follow from a snapshot without a mark.
@@ -221,7 +223,7 @@ export class GraphHolder {
     const held = await readHeldGraph(this.#store, version);
     clearTimeout(this.#saving?.timer);
     this.#saving = undefined;
-    this.#snapshot?.write(held);
+    this.#cache?.write(snapshot, held);
     return held;
   }
 
@@ -230,7 +232,7 @@ export class GraphHolder {
     clearTimeout(this.#saving?.timer);
     const save = () => {
       this.#saving = undefined;
-      this.#snapshot?.write(held);
+      this.#cache?.write(snapshot, held);
     };
     this.#saving = { save, timer: setTimeout(save, quietMs).unref() };
   }
@@ -239,7 +241,7 @@ export class GraphHolder {
   async save(): Promise<void> {
     clearTimeout(this.#saving?.timer);
     this.#saving?.save();
-    await this.#snapshot?.settled();
+    await this.#cache?.settled();
   }
 
   async close(): Promise<void> {

@@ -1,4 +1,4 @@
-/** Finds the papers that reading lists name, once for each loaded graph. */
+/** Finds the papers that reading lists name, once for each loaded graph and state of the lists. */
 import type { Plan } from '../../answers/study.ts';
 import { groupBy } from '../../model/group-by.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
@@ -8,6 +8,8 @@ import { nextTurn } from '../memory/next-turn.ts';
 type Companion = Plan['stages'][number]['papers'][number]['companions'][number];
 
 interface Listed {
+  /** A change of lists alone leaves the loaded graph as it is, but counts in the library. */
+  readonly change: number | undefined;
   readonly papers: ReadonlySet<number>;
   readonly companions: ReadonlyMap<number, readonly Companion[]>;
 }
@@ -26,8 +28,9 @@ export async function companionsOf(store: GraphStore, loaded: LoadedGraph, paper
 
 async function readListed(store: GraphStore, loaded: LoadedGraph): Promise<Listed> {
   const cached = cache.get(loaded);
-  if (cached !== undefined) return cached;
-  const listed = { papers: new Set<number>(), companions: new Map<number, readonly Companion[]>() };
+  const change = (await store.origin())?.change;
+  if (cached !== undefined && cached.change === change) return cached;
+  const listed = { change, papers: new Set<number>(), companions: new Map<number, readonly Companion[]>() };
   for (const { id } of await store.lists()) {
     await nextTurn();
     const entries = (await store.list(id))?.entries ?? [];

@@ -1,5 +1,6 @@
 import type { Paper } from '../../answers/paper.ts';
 import type { PaperCounts, ReaderNotes, StoredPaper } from '../../model/paper.ts';
+import { plainNamesOf } from '../../model/paper-label.ts';
 import { addressOf } from '../../model/paper-links.ts';
 import { summaryOf } from '../../model/summary.ts';
 
@@ -16,6 +17,7 @@ function notesOf({ topics, level, pages, read }: ReaderNotes = {}): Pick<Paper, 
 /** A stored paper as answers show it. */
 export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
   const worldwide = stored.reportedCitationCount;
+  const [first] = stored.authors;
   const shortName = stored.shortNames[0];
   const address = addressOf(stored);
   return {
@@ -23,6 +25,8 @@ export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
     title: stored.title,
     ...(stored.titleStatus === undefined ? {} : { titleStatus: stored.titleStatus }),
     ...(shortName === undefined ? {} : { shortName }),
+    // Answers give only the printed name, from which the surname would be guessed otherwise.
+    ...(first?.family !== undefined || first?.isOrganization ? { label: plainNamesOf(stored)[0] } : {}),
     year: stored.year,
     authors: stored.authors.map(({ name }) => ({ name })),
     venue: stored.venue,

@@ -21,12 +21,12 @@ export function isDemoList({ origin }: Pick<ReadingList, 'origin'>): boolean {
 }
 
 export function hasDemo(library: Library): boolean {
-  return collectionSources(library).has(source) || library.lists.all().some(isDemoList);
+  return collectionSources(library).has(source) || library.lists.heads().some(isDemoList);
 }
 
 /** Whether a start without a list ingests the demo: to keep it current, or into an empty home unless it was removed. */
 export function wantsDemo(library: Library): boolean {
-  const lists = library.lists.all();
+  const lists = library.lists.heads();
   if (lists.some(isDemoList)) return true;
   return lists.length === 0 && library.papers.count() === 0 && library.jobs(removedKind).length === 0;
 }

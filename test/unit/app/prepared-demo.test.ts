@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { type Config, readConfig } from '../../../app/config.ts';
 import { executePlan, type IngestPlan } from '../../../app/ingest-plan.ts';
 import { adoptDemo, copyDemo, prepareDemo } from '../../../app/prepared-demo.ts';
 import { closeStores, openStores } from '../../../app/session.ts';
+import { openEngine } from '../../../graph/index.ts';
 import type { Stores } from '../../../ingest/index.ts';
 import { contentsOf } from '../../support/library-contents.ts';
 import { smallBibliography, smallList } from '../../support/small-bibliography.ts';
@@ -68,6 +69,15 @@ it('gives the same library, graph and report as the ingest, and leaves nothing t
   expect(copy.prepared.report).toEqual(real.report);
   expect(real.report?.papers).toBeGreaterThan(5);
   expect((await readdir(copy.config.home)).filter((name) => name.endsWith('.part'))).toEqual([]);
+});
+
+it('brings the snapshot and the clusters', async () => {
+  const { config, stores } = await copied();
+  const reads = [vi.spyOn(stores.graph, 'topology'), vi.fn(() => null)];
+  const engine = openEngine({ store: stores.graph, snapshotDir: config.home, clusterElsewhere: reads[1] });
+  const clusters = await engine.clusters({});
+  for (const read of reads) expect(read).not.toHaveBeenCalled();
+  expect(clusters).toEqual(await openEngine({ store: stores.graph }).clusters({}));
 });
 
 it('takes later changes as an ingested library does', async () => {

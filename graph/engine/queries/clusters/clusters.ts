@@ -22,6 +22,7 @@ const mostMembers = 500;
 /** The most cited papers of all are named too: a picture of the field needs their subjects. */
 const mostDrawn = 3000;
 
+/** Lists the members known only from citations too, whatever the query says: one answer then serves both kinds of question. */
 export async function clustersOf(
   store: GraphStore,
   loaded: LoadedGraph,
@@ -35,7 +36,7 @@ export async function clustersOf(
   const [recorded, stubs] = [everyRecorded.map(named), membersOf(loaded, best, true).map(named)];
   const shown = Array.from(best.sizes.keys()).filter((number) => best.sizes[number]! >= query.smallest);
   const unsure = new Set(between);
-  const members = recorded.map((papers, number) => [...papers, ...(query.stubs ? stubs[number]! : [])]);
+  const members = recorded.map((papers, number) => [...papers, ...stubs[number]!]);
   const keys = recorded.map((papers, number) =>
     keyPapersOf(graph, [...papers, ...stubs[number]!], keyPapers, (citing) => best.clusterOf[citing] === number),
   );

@@ -4,7 +4,7 @@ import { smallGraph, storeWith } from './small-graph.ts';
 
 async function clustersWith(clusterElsewhere: NonNullable<EngineOptions['clusterElsewhere']>): Promise<ClustersAnswer> {
   const engine = openEngine({ store: await storeWith(smallGraph), clusterElsewhere });
-  return engine.clusters({ smallest: 1 });
+  return engine.clusters({ smallest: 1, stubs: true });
 }
 
 describe('clusters that another thread finds', () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { type Engine, type GraphStore, openEngine } from '../../../../graph/index.ts';
-import { graphList } from '../../../support/store-fixtures.ts';
+import { graphList, listLine } from '../../../support/store-fixtures.ts';
 import {
   chubby,
   clocks,
@@ -124,10 +124,20 @@ describe('the arrays', () => {
     const store = await storeWith(smallGraph);
     const watch = watched(store);
     const engine = openEngine({ store });
-    const first = await engine.clusters();
+    const first = await engine.clusters({ stubs: true });
     await store.apply({ lists: [{ list: graphList('systems'), entries: [] }], systems: [] });
-    expect(await engine.clusters()).toBe(first);
+    expect(await engine.clusters({ stubs: true })).toBe(first);
     expect(watch.loads).toBe(1);
+  });
+
+  it('give way to a list that names known papers only', async () => {
+    const store = await storeWith(smallGraph);
+    const engine = openEngine({ store });
+    const isListed = async () => (await engine.stemma({ ids: [clocks], direction: 'descendants' })).roots[0].listed;
+    expect(await isListed()).toBe(false);
+    const entries = [listLine(0, [clocks])];
+    await store.apply({ lists: [{ list: graphList('time'), entries }], origin: { library: 'a', change: 1 } });
+    expect(await isListed()).toBe(true);
   });
 
   it('of a store that changes while they load are never answered from by whoever saw the change', async () => {
