@@ -1,13 +1,13 @@
 /**
- * The shell: two columns that never change their size. On the left a stack: the question with its list, over it an open
- * paper. On the right the picture, which stays where it is whatever is opened.
+ * The frame: tabs above, the answer in the middle, the open paper on the right. An answer is a wide list, or a picture with its
+ * outline beside it. The paper lies over the picture's edge, so that opening it moves nothing.
  */
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Stage } from './map/stage.tsx';
 import { AddingSlot } from './panels/adding/adding-slot.tsx';
 import { Announcer } from './panels/announcer.tsx';
 import { Attributions } from './panels/attributions.tsx';
-import { Examples } from './panels/examples.tsx';
-import { Failure } from './panels/failure.tsx';
+import { Failure, NotSaved } from './panels/failure.tsx';
 import { Help } from './panels/help/help.tsx';
 import { useKeptFocus } from './panels/keep-focus.ts';
 import { onDemand } from './panels/on-demand.tsx';
@@ -22,7 +22,8 @@ import { ExplorerContext, useExplorer } from './state/context.ts';
 import type { Explorer } from './state/explorer.ts';
 import { ThemeSwitch } from './theme/theme-switch.tsx';
 import { allViews } from './views/all-views.ts';
-import { NetworkSwitch } from './views/network/network-switch.tsx';
+import { ViewTabs } from './views/view-tabs.tsx';
+import { Welcome } from './views/welcome.tsx';
 
 const PaperPanel = onDemand(async () => (await import('./panels/paper/paper-panel.tsx')).PaperPanel);
 
@@ -36,6 +37,7 @@ export function App({ explorer }: { readonly explorer: Explorer }) {
         <Header />
         <Columns />
         <Tray />
+        <NotSaved />
         <Announcer />
       </div>
     </ExplorerContext.Provider>
@@ -58,9 +60,8 @@ function Header() {
         </a>
       </h1>
       <WorkspaceMenu />
+      <ViewTabs />
       <SearchBox />
-      <Examples />
-      <NetworkSwitch />
       <button type="button" class="button" onClick={() => actions.openAdding()}>
         Add papers
       </button>
@@ -72,44 +73,52 @@ function Header() {
 }
 
 function Columns() {
-  const { shown, state, status, adding } = useExplorer();
+  const { shown, shownAs, inPane, state, status, adding, urlOf } = useExplorer();
   const answered = shown.value;
-  const { question } = state.value;
+  const { question, paper } = state.value;
   // Controls show what was asked last, also while its answer is on the way.
   const now = answered?.question.ask === question.ask ? { ...answered, question } : answered;
   const view = allViews.find(({ kind }) => kind.ask === now?.question.ask);
-  const isPaperOpen = state.value.paper !== null;
+  const isWide = shownAs.value === 'list';
+  const main = useRef<HTMLElement>(null);
   const column = useRef<HTMLElement>(null);
-  const list = useRef<HTMLDivElement>(null);
-  useKeptFocus(column);
-  useEffect(() => {
-    // The button that closed the paper is gone: the reader goes on in the list under it.
-    if (isPaperOpen) return () => list.current?.querySelector<HTMLElement>('h2')?.focus({ preventScroll: true });
-    return undefined;
-  }, [isPaperOpen]);
-  const isAdding = adding.value !== null;
+  useKeptFocus(main);
+  // A new answer starts at its top; one with other options, such as more papers, stays where it is.
+  const subject = answered === null ? null : urlOf(answered.question).split(/[&#]/)[0];
+  useLayoutEffect(() => {
+    for (const scrolled of [column.current, main.current!.parentElement]) scrolled!.scrollTo(0, 0);
+  }, [subject, isWide]);
+  // A drawing stays in the document behind its wide list, where Share copies it from.
+  const isDrawn = !isWide || view?.Picture !== (Stage as unknown);
   return (
-    <>
+    <main
+      ref={main}
+      class={`view ${isWide ? 'is-wide' : ''} ${paper === null ? '' : 'has-paper'}`}
+      data-ready={status.value.status === 'ready'}
+    >
+      {answered !== null && status.value.status === 'loading' && <div class="stage-progress is-late" />}
       <section ref={column} class="column" id="list" aria-label="List" tabIndex={-1}>
+        <Welcome />
         <Starting />
         <Failure />
         <ReadAs />
-        {isPaperOpen && <PaperPanel />}
-        <div hidden={isPaperOpen}>
-          <AddingSlot />
-        </div>
+        <AddingSlot />
         {now !== null && view !== undefined && (
-          <div ref={list} class="answer" hidden={isPaperOpen || isAdding}>
+          <div class="answer" hidden={adding.value !== null}>
             <view.Panel {...now} />
           </div>
         )}
         <Attributions />
       </section>
-      <main class="stage">
-        {answered !== null && status.value.status === 'loading' && <div class="stage-progress is-late" />}
-        {now !== null && view !== undefined ? <view.Picture {...now} /> : <Waiting />}
+      {inPane.value !== null && (
+        <aside class="pane" aria-label="Paper">
+          <PaperPanel why={(id) => (answered === null ? null : (view?.why?.(answered.answer, id) ?? null))} />
+        </aside>
+      )}
+      <div class="stage">
+        {now !== null && view !== undefined ? isDrawn && <view.Picture {...now} /> : <Waiting />}
         <EmptyGraph />
-      </main>
-    </>
+      </div>
+    </main>
   );
 }

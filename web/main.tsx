@@ -4,6 +4,7 @@ import { createApi } from './api/client.ts';
 import { besidePage } from './api/request.ts';
 import { App } from './app.tsx';
 import { createExplorer } from './state/explorer.ts';
+import { returnToLastWorkspace } from './state/last-visit.ts';
 import { allViews } from './views/all-views.ts';
 import './theme/tokens.css';
 import './theme/base.css';
@@ -17,11 +18,15 @@ import './panels/paper/paper.css';
 import './panels/tray/tray.css';
 import './panels/help/help.css';
 
+/** Marks the page's own entries in the history. */
+const visited = 'visited';
+history.replaceState(visited, '');
 const kinds = allViews.map(({ kind }) => kind);
 const explorer = createExplorer(createApi(), kinds, {
   read: () => `${location.pathname}${location.search}${location.hash}`,
-  push: (address) => history.pushState(null, '', besidePage(address)),
-  replace: (address) => history.replaceState(null, '', besidePage(address)),
-  onChange: (listener) => addEventListener('popstate', listener),
+  push: (address) => history.pushState(visited, '', besidePage(address)),
+  replace: (address) => history.replaceState(visited, '', besidePage(address)),
+  onChange: (listener) => addEventListener('popstate', ({ state }) => listener(state !== visited)),
 });
 render(<App explorer={explorer} />, document.getElementById('page')!);
+void returnToLastWorkspace();

@@ -89,7 +89,7 @@ async function switchingToNetwork(browser: Browser, url: string): Promise<number
     const client = await page.context().newCDPSession(page);
     await client.send('Performance.enable', { timeDomain: 'threadTicks' });
     const before = await taskSeconds(client);
-    await page.getByRole('button', { name: 'Network' }).click();
+    await page.getByRole('link', { name: 'Network' }).click();
     await page.locator('.map[data-drawn*="network"]').waitFor({ timeout: 60_000 });
     await page.evaluate(() => new Promise<void>((done) => requestAnimationFrame(() => setTimeout(done))));
     return ((await taskSeconds(client)) - before) * 1000;

@@ -15,7 +15,7 @@ for (const [name, address, opener] of [
     await expect(page.getByRole('button', { name: 'BibTeX copied' })).toBeVisible();
     await page.getByRole('button', { name: 'Select all' }).click();
     const download = page.waitForEvent('download');
-    await tray(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
+    await tray(page).getByRole('button', { name: 'Download BibTeX' }).click();
     const text = await readFile(await (await download).path(), 'utf8');
     await expect(tray(page)).toContainText(`${text.match(/^@/gm).length} selected`);
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(text);

@@ -67,7 +67,7 @@ test('a dropped Web of Science export gives clusters, a family tree and BibTeX',
 
   await page.getByRole('button', { name: 'Select all' }).click();
   const download = page.waitForEvent('download');
-  await tray(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
+  await tray(page).getByRole('button', { name: 'Download BibTeX' }).click();
   const bibtex = readFileSync(await (await download).path(), 'utf8');
   // The records with even numbers are those of the first topic.
   const numbers = [...bibtex.matchAll(/doi\s*= \{10\.4321\/made\.(\d+)/g)].map(([, n]) => Number(n));

@@ -54,7 +54,7 @@ test('one DOI in the box leads to a tree that grows, a plan and BibTeX', async (
 
   await page.getByRole('button', { name: 'Show as one tree' }).click();
   await row(page, `doi:${cong}`).getByRole('button').first().click();
-  await expect(panel(page).getByText('from the abstract')).toBeVisible();
+  await expect(panel(page).locator('.paper-abstract')).toBeVisible();
   await panel(page).getByRole('button', { name: 'Fetch references' }).click();
   await expect(panel(page).getByText(/Added \d+ references/)).toBeVisible(job);
   await expect(panel(page).getByRole('button', { name: 'Fetch references' })).toBeHidden();
@@ -73,7 +73,7 @@ test('one DOI in the box leads to a tree that grows, a plan and BibTeX', async (
 async function planAsBibtex(page): Promise<string> {
   await panel(page).getByRole('button', { name: 'What to read before it' }).click();
   const download = page.waitForEvent('download');
-  await column(page).getByRole('link', { name: 'BibTeX' }).click();
+  await column(page).getByRole('button', { name: 'Download BibTeX' }).click();
   return readFileSync(await (await download).path(), 'utf8');
 }
 

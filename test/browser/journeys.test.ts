@@ -31,7 +31,7 @@ test('what builds on Paxos: from the search box to the BibTeX of all of it', asy
   await expect(page.getByRole('heading', { name: 'What builds on Paxos' })).toBeVisible();
   await page.getByRole('button', { name: 'Select all' }).click();
   const download = page.waitForEvent('download');
-  await tray(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
+  await tray(page).getByRole('button', { name: 'Download BibTeX' }).click();
   const text = await readFile(await (await download).path(), 'utf8');
   expect(text.match(/^@\w+\{/gm)).toHaveLength(91);
   expect(text).toMatch(/@article\{lamport1998part/);
@@ -103,7 +103,7 @@ test('a question about systems shows the tree with them, and its legend explains
 });
 
 test('the picture beside a list shows its papers, also those that the field leaves out', async ({ page }) => {
-  await open(page, '/?ask=papers+similar+to+Raft&papers=5');
+  await open(page, '/?ask=papers+similar+to+Raft&papers=5&show=picture');
   await expect(rows(page).first()).toBeVisible();
   const listed = await rows(page).evaluateAll((all) => all.map((each) => each.getAttribute('data-paper')));
   expect(listed.length).toBeGreaterThan(5);
@@ -145,7 +145,7 @@ for (const [name, address] of [
     await page.mouse.click(x, y);
     await expect(panel(page)).toContainText('Understandable Consensus');
     expect(await places(page)).toEqual(before);
-    await panel(page).getByRole('button', { name: /^←/ }).click();
+    await panel(page).getByRole('button', { name: 'Close the paper' }).click();
     await expect(panel(page)).toHaveCount(0);
     expect(await places(page)).toEqual(before);
   });
@@ -193,7 +193,7 @@ test('every line of a reading list is there, with what became of it and why', as
   await expect(page.locator('.entry')).toHaveCount(items.length);
   for (const reason of await page.locator('.entry-reason').allTextContents()) {
     expect(reason).toMatch(
-      /^(found|unclear|not found|not a paper|blog|book|course|list|talk|tool|venue|video) · line \d+ · \S/,
+      /^(found|unclear|not found|not a paper|blog|book|course|list|talk|tool|venue|video) · line \d+ of the file · \S/,
     );
   }
   await page.getByRole('button', { name: /\d+ not found/ }).click();
@@ -245,8 +245,9 @@ test('a paper says what it takes from whom, and a system stands where it was bui
       .getByText(/^Akka|Riak/)
       .first(),
   ).toBeVisible();
-  await panel(page).getByRole('button', { name: 'BibTeX', exact: true }).click();
-  await expect(panel(page).getByRole('button', { name: 'Copied' })).toBeVisible();
+  await panel(page).getByRole('button', { name: 'Cite' }).click();
+  await panel(page).getByRole('button', { name: 'Copy BibTeX' }).click();
+  await expect(panel(page).getByRole('button', { name: 'BibTeX copied' })).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^@\w+\{decandia2007/);
 });
 

@@ -130,7 +130,7 @@ export const journeys: readonly Journey[] = [
       await hand.choose(largestCluster(page));
       await expect(rows(page).first()).toBeVisible();
       for (const at of [0, 2]) await hand.select((await rows(page).nth(at).getAttribute('data-paper'))!);
-      await hand.choose(tray(page).getByRole('button', { name: 'BibTeX', exact: true }));
+      await hand.choose(tray(page).getByRole('button', { name: 'Download BibTeX' }));
     },
     async arrive(page, _, saved) {
       await expect(tray(page)).toContainText('2 selected');
@@ -151,8 +151,8 @@ export const journeys: readonly Journey[] = [
     name: 'what was read already',
     async walk(hand, page, { goal }) {
       await hand.find(goal);
-      await hand.choose(page.getByLabel('I have read it'));
-      await hand.choose(panel(page).getByRole('button', { name: /^←/ }));
+      await hand.choose(button(page, 'Mark as read'));
+      await hand.choose(panel(page).getByRole('button', { name: 'Close the paper' }));
       await hand.choose(button(page, '1 paper that you have read'));
     },
     async arrive(page, { goal }) {

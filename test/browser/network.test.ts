@@ -2,9 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { Core } from 'cytoscape';
-import { column, dynamo, expect, open, panel, paxos, placeOf, raft, ready, test, tray } from './support.ts';
+import { column, dynamo, expect, open, panel, paxos, placeOf, raft, ready, tab, test, tray } from './support.ts';
 
-const networkButton = (page: Page) => page.getByRole('button', { name: 'Network', exact: true });
 const ofRaft = `/?view=network#node=${raft}&expand=${raft}`;
 
 function elements(page: Page) {
@@ -38,7 +37,7 @@ test('a tree becomes a network with an edge for every citation, the same after a
   page.on('request', (asked) => scripts.push(asked.url()));
   await open(page, `/?stemma=${dynamo}`);
   expect(scripts.filter((url) => url.includes('load-network'))).toEqual([]);
-  await networkButton(page).click();
+  await tab(page, 'Network').click();
   await expect(column(page).getByRole('heading', { name: 'Network: What builds on Dynamo' })).toBeFocused();
   await ready(page);
   expect(scripts.filter((url) => url.includes('load-network'))).toHaveLength(1);
@@ -50,7 +49,7 @@ test('a tree becomes a network with an edge for every citation, the same after a
   await page.reload();
   await ready(page);
   expect(await elements(page)).toEqual(drawn);
-  await networkButton(page).click();
+  await page.getByRole('button', { name: '← What builds on Dynamo' }).click();
   await expect(column(page).getByRole('heading', { name: 'What builds on Dynamo', exact: true })).toBeVisible();
   await expect.poll(async () => (await elements(page)).edges).toEqual([]);
 });

@@ -22,7 +22,7 @@ test('a study plan: from a paper to the calendar, with a paper marked as read', 
   await page.keyboard.press('Enter');
   await ready(page);
   await expect(page.getByRole('heading', { name: /^Study plan for/ })).toBeFocused();
-  const steps = column(page).locator('.plan-step');
+  const steps = column(page).locator('.paper-list li');
   const marks = page.locator('.paper-shape:not(.is-basis)');
   await expect(marks).toHaveCount(await steps.count());
   await tabTo(page, /^Mark as read$/);
@@ -33,7 +33,7 @@ test('a study plan: from a paper to the calendar, with a paper marked as read', 
   await ready(page);
   await expect(steps.first().getByRole('button', { pressed: true })).toBeVisible();
   await picture(page, 'plan-read');
-  await tabTo(page, /^Calendar$/);
+  await tabTo(page, /^Download calendar$/);
   const download = page.waitForEvent('download');
   await page.keyboard.press('Enter');
   const calendar = await readFile(await (await download).path(), 'utf8');
@@ -43,9 +43,9 @@ test('a study plan: from a paper to the calendar, with a paper marked as read', 
 });
 
 test('numbers join the list and the picture of a plan', async ({ page }) => {
-  await open(page, '/?plan=consensus');
+  await open(page, '/?plan=consensus&show=picture');
   const inList = await column(page)
-    .locator('.plan-step')
+    .locator('.paper-list li')
     .evaluateAll((steps) =>
       steps.map((step) => [step.getAttribute('data-paper'), step.querySelector('button')!.textContent]),
     );

@@ -16,7 +16,7 @@ test('a request gets its main answer, says how it was read, and offers its other
   await column(page).getByRole('button', { name: 'What to read first' }).click();
   await ready(page);
   await expect(request).toBeHidden();
-  await expect(column(page).locator('.plan-name b')).toContainText(['Bayou', 'Dynamo']);
+  await expect(column(page).locator('.paper-title b')).toContainText(['Bayou', 'Dynamo']);
 });
 
 test('a request that is not understood runs nothing', async ({ page }) => {
@@ -34,7 +34,7 @@ test('a plan leaves out what the request says the reader knows', async ({ page }
     'I have read Paxos Made Simple. Please make me a four-week study plan for consensus that includes Zab.',
   );
   await box(page).press('Enter');
-  const names = column(page).locator('.plan-name b');
+  const names = column(page).locator('.paper-title b');
   await expect(names.filter({ hasText: /^Zab$/ })).toBeVisible();
   await expect(names.filter({ hasText: 'Paxos Made Simple' })).toHaveCount(0);
 });

@@ -38,7 +38,9 @@ export const test = base.extend<{ expectFailures: { yes: boolean } }>({
 
 /** Until the answer is drawn; a server that was just started on a busy machine takes its time for the first. */
 export async function ready(page: Page): Promise<void> {
-  await expect(page.locator('.map, .drawing')).toHaveAttribute('data-ready', 'true', { timeout: 30_000 });
+  // A wide list is ready without a picture.
+  const drawn = page.locator('.is-wide[data-ready=true], .view:not(.is-wide) :is(.map, .drawing)[data-ready=true]');
+  await expect(drawn.first()).toBeVisible({ timeout: 30_000 });
   await page.evaluate(() => document.fonts.ready);
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
@@ -48,10 +50,12 @@ export async function open(page: Page, address: string): Promise<void> {
   await ready(page);
 }
 
-/** The left column: the question with its list, or an open paper. */
+/** The question with its list: wide, or beside the picture. */
 export const column = (page: Page) => page.getByRole('region', { name: 'List' });
 export const box = (page: Page) => page.getByRole('combobox', { name: 'Ask about a paper or a topic' });
 export const suggestions = (page: Page) => page.getByRole('listbox', { name: 'Suggestions' }).getByRole('option');
+export const tab = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Views' }).getByRole('link', { name });
 export const tray = (page: Page) => page.getByRole('region', { name: 'Selection' });
 export const panel = (page: Page) => page.locator('.paper');
 export const rows = (page: Page) => page.locator('.paper-list li');
@@ -111,6 +115,8 @@ export { expect };
 export const yearsOfRows = (page: Page) =>
   rows(page).evaluateAll((all) =>
     all.map((item) => {
+      const byline = item.querySelector('.paper-byline');
+      if (byline !== null) return Number(/\d{4}/.exec(byline.textContent!)?.[0]);
       const beside = item.querySelector('.paper-row > .muted:not(.paper-says)')!.textContent!;
       return Number((/\d{4}/.exec(beside) ?? /\d{4}$/.exec(item.querySelector('b')!.textContent!))?.[0]);
     }),

@@ -79,7 +79,7 @@ test('a theme, and what the filter leaves, is BibTeX in one click', async ({ pag
   await page.getByRole('searchbox', { name: 'Filter by words or author' }).fill('uniqueness');
   await expect(rows(page)).toHaveCount(3);
   await expect(page).toHaveURL(/about=uniqueness/);
-  await page.getByRole('button', { name: 'BibTeX of all' }).click();
+  await page.getByRole('button', { name: 'Copy BibTeX: all papers' }).click();
   // With the root.
   await expect.poll(async () => (await copied(page)).match(/^@/gm)?.length).toBe(4);
 });

@@ -51,7 +51,7 @@ test('a topic typed as a question leads to its plan and BibTeX in a workspace of
   );
   await picture(page, 'topic-plan');
   const download = page.waitForEvent('download');
-  await column(page).getByRole('link', { name: 'BibTeX' }).click();
+  await column(page).getByRole('button', { name: 'Download BibTeX' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain(transport[0]!.doi);
   expect((await get('/api/stats')).papers).toBe(demoPapers);
 });

@@ -20,6 +20,7 @@ import type {
 } from '../../graph/index.ts';
 import { type PapersReadApi, papersReadApi } from './papers-read.ts';
 import { besidePage, jsonBody, sender } from './request.ts';
+import { type SavedApi, savedApi } from './saved-client.ts';
 
 export type {
   Cluster,
@@ -86,9 +87,11 @@ export interface PlanRequest {
   readonly known: readonly string[];
   /** Ids of papers that it must contain. */
   readonly include: readonly string[];
+  /** Ids of papers that others replace. */
+  readonly skip?: readonly string[];
 }
 
-export interface Api extends PapersReadApi {
+export interface Api extends PapersReadApi, SavedApi {
   stats(signal?: AbortSignal): Promise<Stats>;
   lists(signal?: AbortSignal): Promise<readonly ListSummary[]>;
   list(id: string, signal?: AbortSignal): Promise<ListWithEntries>;
@@ -130,6 +133,8 @@ export interface Api extends PapersReadApi {
   compare(of: string, and: string, limit: number, signal?: AbortSignal): Promise<Comparison>;
   /** The text of a BibTeX file. */
   bibtex(ids: readonly string[], signal?: AbortSignal): Promise<string>;
+  /** A file in any format of `stemma export`. */
+  file(ids: readonly string[], format: string): Promise<Blob>;
 }
 
 export interface Leans {
@@ -234,7 +239,9 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
         signal,
       ),
     ...papersReadApi(send),
+    ...savedApi(send),
     bibtex: async (ids, signal) => (await post('/api/export', { ids, format: 'bibtex' }, signal)).text(),
+    file: async (ids, format) => (await post('/api/export', { ids, format })).blob(),
   };
 }
 
@@ -262,7 +269,7 @@ function stemmaParameters({
   ];
 }
 
-function planParameters({ of, weeks, hours, more, known, include }: PlanRequest): Parameters {
+function planParameters({ of, weeks, hours, more, known, include, skip = [] }: PlanRequest): Parameters {
   return [
     ['of', of],
     ['weeks', weeks],
@@ -270,6 +277,7 @@ function planParameters({ of, weeks, hours, more, known, include }: PlanRequest)
     ['more', more === 0 ? null : more],
     ...include.map((id) => ['include', id] as const),
     ...known.map((id) => ['known', id] as const),
+    ...skip.map((id) => ['skip', id] as const),
   ];
 }
 

@@ -1,43 +1,90 @@
-/** Puts the BibTeX of some papers on the clipboard, and says so on the button. */
-import { useSignal } from '@preact/signals';
+/** References for the reader. "Copy" always fills the clipboard, and "Download" always saves a file. */
+import { effect, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { useExplorer } from '../state/context.ts';
-import { copyText } from './tray/hand-over.ts';
+import type { Explorer } from '../state/explorer.ts';
+import { isSystemId } from '../state/system-id.ts';
+import { copyText, saveFile } from './tray/hand-over.ts';
+
+/** Names and file endings of the formats whose id is not both. */
+const formats: Readonly<Record<string, readonly [name: string, ending: string]>> = {
+  bibtex: ['BibTeX', 'bib'],
+  biblatex: ['BibLaTeX', 'bib'],
+  'csl-json': ['CSL-JSON', 'json'],
+  graphml: ['GraphML', 'graphml'],
+};
 
 interface Props {
   readonly ids: readonly string[];
-  readonly name?: string;
-  /** What the button says when it is done. */
-  readonly done?: string;
   readonly isLink?: boolean;
   /** Tells it from other such buttons for screen readers. */
   readonly about?: string;
 }
 
-export function CopyBibtex({ ids, name = 'Copy BibTeX', done = 'BibTeX copied', isLink = false, about }: Props) {
-  const { api, actions } = useExplorer();
-  const said = useSignal<string | null>(null);
+export function CopyBibtex(props: Props) {
+  const { api } = useExplorer();
+  const copy = async (): Promise<void> => copyText(await api.bibtex(props.ids));
+  return <HandOver {...props} label="Copy BibTeX" done="BibTeX copied" give={copy} />;
+}
+
+/** `name` is that of the file, without its ending. */
+export function Download({ format = 'bibtex', name = 'stemma', ...props }: Props & { format?: string; name?: string }) {
+  const explorer = useExplorer();
+  const label = `Download ${formats[format]?.[0] ?? format.toUpperCase()}`;
+  return <HandOver {...props} label={label} give={() => download(explorer, props.ids, format, name)} />;
+}
+
+/** Downloads the papers of the answer that was asked last, once it has arrived. Does nothing if the question fails. */
+export async function downloadAnswer(explorer: Explorer, format = 'bibtex'): Promise<void> {
+  const { status, papers, saved } = explorer;
+  let stop = (): void => {};
+  await new Promise<void>((settled) => {
+    stop = effect(() => (status.value.status === 'loading' ? undefined : settled()));
+  });
+  stop();
+  const ids = [...new Set(papers.peek().map(({ id }) => id))].filter((id) => !isSystemId(id));
+  if (status.peek().status === 'ready' && ids.length > 0) await saved.change(() => download(explorer, ids, format));
+}
+
+async function download({ api, actions }: Explorer, ids: Props['ids'], format: string, name = 'stemma'): Promise<void> {
+  const file = await api.file(ids, format);
+  const fileName = `${name}.${formats[format]?.[1] ?? format}`;
+  saveFile(fileName, file, file.type);
+  actions.announce(`${fileName} downloaded.`);
+}
+
+/** The button says when it is done, and what went wrong. */
+function HandOver({
+  ids,
+  isLink,
+  about,
+  label,
+  done,
+  give,
+}: Props & { label: string; done?: string; give(): unknown }) {
+  const { actions } = useExplorer();
+  const said = useSignal<string | undefined>(undefined);
   useEffect(() => {
-    said.value = null;
+    said.value = undefined;
   }, [ids.join(' ')]);
-  const copy = async () => {
+  const run = async (): Promise<void> => {
     try {
-      await copyText(await api.bibtex(ids));
+      await give();
       said.value = done;
-      actions.announce('BibTeX copied');
     } catch (error) {
       said.value = error instanceof Error ? error.message : String(error);
-      actions.announce(said.value);
     }
+    if (said.value !== undefined) actions.announce(said.value);
   };
+  const text = said.value ?? label;
   return (
     <button
       type="button"
       class={isLink ? 'link-button' : 'button'}
-      aria-label={about && `${said.value ?? name}: ${about}`}
-      onClick={copy}
+      aria-label={about && `${text}: ${about}`}
+      onClick={run}
     >
-      {said.value ?? name}
+      {text}
     </button>
   );
 }

@@ -32,13 +32,10 @@ export function Examples() {
       abort,
     );
   });
-  // Its room is kept: nothing in the header moves when the questions come.
-  if (!found.value.value?.length) return <span class="examples" />;
+  // Its room is kept: nothing below moves when the questions come.
+  if (!found.value.value?.length) return <div class="examples" />;
   return (
     <nav class="examples" aria-label="Questions to try">
-      <span class="muted" aria-hidden="true">
-        Try
-      </span>
       {found.value.value.map(({ says, question }) => (
         <button key={says} type="button" class="link-button" dir="auto" onClick={() => actions.ask(question)}>
           {says}

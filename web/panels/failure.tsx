@@ -1,7 +1,9 @@
 /** What went wrong with the question that was asked last. It stands over the list, so that nothing lies on the picture. */
 import { splitFetchAdvice } from '../../graph/model/topic.ts';
+import { keepToken } from '../api/token.ts';
 import { useExplorer } from '../state/context.ts';
 import { fetchTopic, topicFetch } from '../state/topic-fetch.ts';
+import { TokenForm } from './token-form.tsx';
 
 export function Failure() {
   const explorer = useExplorer();
@@ -39,5 +41,37 @@ export function Failure() {
         )}
       </p>
     </div>
+  );
+}
+
+/** Says that a collection, a note or a plan could not be stored, and tries again, with the token if one is needed. */
+export function NotSaved() {
+  const { saved } = useExplorer();
+  const failed = saved.failed.value;
+  const error = failed[0]?.error;
+  if (error === undefined) return null;
+  const dismiss = (): void => {
+    saved.failed.value = [];
+  };
+  const retry = (token?: string): void => {
+    if (token !== undefined) keepToken(token);
+    dismiss();
+    for (const { change } of failed) void saved.change(change);
+  };
+  return (
+    <section class="not-saved failed card" aria-label="Not saved">
+      <p role="alert">
+        <strong>Not saved.</strong> {error.message}
+      </p>
+      {error.code === 'unauthorized' && <TokenForm why="Saving needs the token." onToken={retry} />}
+      <p class="button-row">
+        <button type="button" class="button" onClick={() => retry()}>
+          Try again
+        </button>
+        <button type="button" class="button" onClick={dismiss}>
+          Discard the change
+        </button>
+      </p>
+    </section>
   );
 }

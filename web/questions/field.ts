@@ -21,7 +21,6 @@ export function fieldOf(papers = ordinaryPapers): FieldQuestion {
 /** Takes any address: it stands last among the kinds. */
 export const fieldKind: Kind<FieldQuestion, Answer> = {
   ask: 'field',
-  isField: true,
   fromAddress: (query) => fieldOf(numberIn(query, 'papers', 1, mostPapers) ?? ordinaryPapers),
   toAddress: ({ papers }) => (papers === ordinaryPapers ? [] : [['papers', papers]]),
   load: async (api, { papers }, abort) => fieldPicture(await api.field(papers, abort), fieldOf),

@@ -24,11 +24,17 @@ export function drawnOf(question: Question): number {
   return drawn ?? papers ?? fieldOf().papers;
 }
 
+/** Whether it lists what the reader keeps: collections, notes or read marks. */
+export function isSavedList(question: Question): question is ListQuestion {
+  const { of } = question as ListQuestion;
+  return question.ask === 'list' && (typeof of === 'string' ? of !== 'everything' : 'saved' in of);
+}
+
 const mostSubjects = 1_000_000;
 
 export const listKind: Kind<ListQuestion, ListAnswer> = {
   ask: 'list',
-  isField: true,
+  opensAs: ({ kind, cluster }) => (kind === 'stemma' || cluster !== undefined ? 'picture' : 'list'),
   fromAddress(query) {
     const drawn = fieldKind.fromAddress(query)!.papers;
     const subject = numberIn(query, 'subject', 0, mostSubjects);
@@ -36,6 +42,9 @@ export const listKind: Kind<ListQuestion, ListAnswer> = {
     if (subject !== null) return listOf({ subject }, drawn);
     if (words !== null && words !== '') return listOf({ words }, drawn);
     if (query.has('files')) return listOf({ files: query.get('files')! }, drawn);
+    if (query.has('saved')) return listOf({ saved: query.get('saved')! }, drawn);
+    if (query.get('search')) return listOf({ search: query.get('search')! }, drawn);
+    if (query.has('notes')) return listOf('notes', drawn);
     if (query.has('read')) return listOf('read', drawn);
     if (readingList === null) return null;
     const beside = query.get('beside') ?? '';
@@ -58,7 +67,9 @@ export const listKind: Kind<ListQuestion, ListAnswer> = {
 
 function partsOf(of: ListSource): AddressParts {
   if (of === 'everything') return [['list', '']];
-  if (of === 'read') return [['read', '']];
+  if (of === 'read' || of === 'notes') return [[of, '']];
+  if ('saved' in of) return [['saved', of.saved]];
+  if ('search' in of) return [['search', of.search]];
   if ('subject' in of) return [['subject', of.subject]];
   if ('files' in of) return [['files', of.files]];
   if ('words' in of) return [['ask', of.words]];

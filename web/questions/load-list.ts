@@ -24,6 +24,10 @@ export type ListSource =
   | { readonly readingList: string; readonly beside?: string }
   | { readonly files: string }
   | { readonly words: string }
+  | { readonly search: string }
+  /** The name of a collection; empty for all of them. */
+  | { readonly saved: string }
+  | 'notes'
   | 'read'
   | 'everything';
 
@@ -42,6 +46,7 @@ export interface PaperGroups {
   readonly system: SystemsAnswer['system'];
   /** Ids of the papers that a question in words was about. */
   readonly about: readonly string[];
+  readonly subject?: SystemsAnswer['of'] | undefined;
   readonly cluster?: Cluster;
   readonly opening?: SystemsAnswer['opening'] | undefined;
   /** Only of a reading list. */
@@ -56,6 +61,8 @@ export interface PaperGroups {
 
 export type ListAnswer = Answer & PaperGroups;
 
+/** The server gives no more. */
+const maxSearchHits = 100;
 const nothingElse = { systems: [], system: null, about: [], readingList: null, topic: null } as const;
 
 export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Promise<PaperGroups> {
@@ -64,10 +71,24 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
     const all = papers.map(({ paper }) => paper).sort((a, b) => citationsWorldwide(b) - citationsWorldwide(a));
     return { name: 'All papers', groups: [group(all)], ...nothingElse, total: truncated?.total };
   }
+  const papersOf = async (ids: readonly string[]) => (ids.length === 0 ? [] : api.papers(ids, abort));
   if (of === 'read') {
-    const ids = [...(await api.papersRead(abort)).keys()];
-    const read = ids.length === 0 ? [] : await api.papers(ids, abort);
+    const read = await papersOf([...(await api.papersRead(abort)).keys()]);
     return { name: 'Papers that you have read', groups: [group(read)], ...nothingElse };
+  }
+  if (of === 'notes') {
+    const notes = new Map((await api.notes()).map(({ id, text }) => [id, text]));
+    const papers = (await papersOf([...notes.keys()])).map((paper) => ({ paper, says: notes.get(paper.id) ?? null }));
+    return { name: 'Papers with a note', groups: [{ title: null, papers }], ...nothingElse };
+  }
+  if ('saved' in of) {
+    const chosen = (await api.collections()).filter(({ name }) => of.saved === '' || name === of.saved);
+    const groups = chosen.map(async ({ name, papers }) => group(await papersOf(papers), of.saved === '' ? name : null));
+    return { name: of.saved || 'Saved papers', groups: await Promise.all(groups), ...nothingElse };
+  }
+  if ('search' in of) {
+    const hits = await api.search(of.search, maxSearchHits, abort);
+    return { name: `Search for “${of.search}”`, groups: [group(hits)], ...nothingElse };
   }
   if ('words' in of) return answerGroups(await api.ask(of.words, abort));
   if ('files' in of) {
@@ -165,6 +186,7 @@ function answerGroups<A extends Ask>({ question, said, answer }: Answered<A>): P
   return {
     name: said.replace(/\?$/, ''),
     ...nothingElse,
+    subject: question.of,
     about: question.of?.papers ?? [],
     opening: (answer as Pick<PaperGroups, 'opening'>).opening,
     topic: question.ask === 'paper' && question.of?.kind === 'topic' ? question.of.text : null,

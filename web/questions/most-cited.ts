@@ -24,7 +24,7 @@ export function mostCitedOf(of = '', more: Partial<MostCitedQuestion> = {}): Mos
 
 export const mostCitedKind: Kind<MostCitedQuestion, MostCitedShown> = {
   ask: 'most-cited',
-  isField: true,
+  opensAs: () => 'list',
   fromAddress(query) {
     const [of, type] = [query.get('most-cited'), query.get('type')];
     if (of === null) return null;

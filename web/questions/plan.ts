@@ -1,6 +1,7 @@
 /** What to read to understand a paper or topic, in stages and weeks. */
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
-import type { Api, Paper, Plan, SaidQuestion } from '../api/client.ts';
+import type { Api, Paper, Plan, PlanRequest, SaidQuestion } from '../api/client.ts';
+import type { PlanChoices } from '../api/saved-client.ts';
 import { idsIn, numberIn } from '../state/address.ts';
 import { subjectName } from '../state/paper-words.ts';
 import type { AddressParts, Kind } from '../state/question.ts';
@@ -23,6 +24,13 @@ export interface PlanQuestion {
   readonly isWithoutRead: boolean;
 }
 
+export interface PlanAnswer extends Plan {
+  /** The papers that the reader skipped and added. */
+  readonly choices: Pick<PlanChoices, 'skip' | 'include'>;
+  /** What the server was asked, with these choices. */
+  readonly request: PlanRequest;
+}
+
 const ordinary = { weeks: null, hours: 5, more: 0, include: [], known: [], isWithoutRead: false } as const;
 const mostWeeks = 52;
 const mostHours = 60;
@@ -34,8 +42,9 @@ export function planOf(of: string, more: Partial<Omit<PlanQuestion, 'ask' | 'of'
   return { ask: 'plan', of, ...ordinary, ...more };
 }
 
-export const planKind: Kind<PlanQuestion, Plan> = {
+export const planKind: Kind<PlanQuestion, PlanAnswer> = {
   ask: 'plan',
+  opensAs: () => 'list',
   fromAddress(query) {
     const of = query.get('plan')?.trim() ?? '';
     if (of === '') return null;
@@ -59,8 +68,13 @@ export const planKind: Kind<PlanQuestion, Plan> = {
   ],
   load: async (api: Api, question, abort) => {
     const known = [...question.known, ...(question.isWithoutRead ? (await api.papersRead(abort)).keys() : [])];
-    const plan = await api.plan({ ...question, known }, abort);
-    return { ...plan, goal: { ...plan.goal, text: subjectName(plan.goal, papersOf(plan)) } };
+    // A server without the library keeps no choices.
+    const choices = await api.planChoices(question.of).catch(() => ({ skip: [], include: [] }));
+    const skip = choices.skip.map(({ id }) => id);
+    const wanted = new Set([...question.include, ...choices.include.map(({ id }) => id)]);
+    const request = { ...question, known, skip, include: [...wanted].filter((id) => !skip.includes(id)) };
+    const plan = await api.plan(request, abort);
+    return { ...plan, choices, request, goal: { ...plan.goal, text: subjectName(plan.goal, papersOf(plan)) } };
   },
   title: (_, { goal }) => `Study plan for ${goal.text}`,
   papers: papersOf,

@@ -10,7 +10,7 @@ export interface StoryQuestion {
   readonly of: string | number;
 }
 
-const wholeField = 'the whole field';
+export const wholeField = 'the whole field';
 const maxCluster = 1_000_000;
 
 export function storyOf(of: string | number = wholeField): StoryQuestion {
@@ -19,6 +19,7 @@ export function storyOf(of: string | number = wholeField): StoryQuestion {
 
 export const storyKind: Kind<StoryQuestion, Story> = {
   ask: 'story',
+  opensAs: () => 'list',
   fromAddress(query) {
     const name = query.get('story');
     if (name === null) return null;

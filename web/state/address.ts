@@ -10,11 +10,12 @@ export type Kinds = readonly Kind[];
 
 const inFragment = new Set(['node', 'expand', 'selected']);
 
-export function printAddress(kinds: Kinds, { question, paper, selected }: ViewState): string {
+export function printAddress(kinds: Kinds, { question, paper, selected, show }: ViewState): string {
   const [query, fragment] = [new URLSearchParams(), new URLSearchParams()];
   for (const [name, value] of kindOf(kinds, question.ask).toAddress(question)) {
     (inFragment.has(name) ? fragment : query).append(name, String(value));
   }
+  if (show !== undefined) query.append('show', show);
   if (paper !== null) query.append('paper', paper);
   for (const id of selected) fragment.append('selected', id);
   return `/${prefixed('?', readable(query))}${prefixed('#', readable(fragment))}`;
@@ -25,7 +26,13 @@ export function parseAddress(kinds: Kinds, address: string): ViewState {
   const [path = '', fragment = ''] = split(address, '#');
   const query = new URLSearchParams(split(path, '?')[1] ?? '');
   for (const [name, value] of new URLSearchParams(fragment)) if (inFragment.has(name)) query.append(name, value);
-  return { question: questionIn(kinds, query), paper: query.get('paper') || null, selected: idsIn(query, 'selected') };
+  const show = query.get('show');
+  return {
+    question: questionIn(kinds, query),
+    paper: query.get('paper') || null,
+    selected: idsIn(query, 'selected'),
+    ...((show === 'list' || show === 'picture') && { show }),
+  };
 }
 
 export function questionIn(kinds: Kinds, query: URLSearchParams): Question {

@@ -2,7 +2,7 @@
  * The page's one store: what is asked (`state`), what the server answered (`shown`), and the actions that panels and
  * pictures call. It knows neither of them; both read its signals.
  */
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Api, Cluster, Leans, ListSummary, Paper, PaperDetails, SaidQuestion, Stats } from '../api/client.ts';
 import type { PapersRead } from '../api/papers-read.ts';
 import { ApiError } from '../api/request.ts';
@@ -10,6 +10,7 @@ import { type Kinds, kindOf, parseAddress, printAddress } from './address.ts';
 import { clusterOfPapers } from './belonging.ts';
 import { createLoader, type Loadable } from './loadable.ts';
 import type { Example, Offer, Question, Shown } from './question.ts';
+import { createSaved, type Saved } from './saved.ts';
 import { isSystemId, systemDetails } from './system-id.ts';
 import * as step from './view-state.ts';
 
@@ -22,11 +23,21 @@ export interface Explorer {
   readonly status: ReadonlySignal<Pick<Loadable<unknown>, 'status' | 'error'>>;
   /** The shown question in words. */
   readonly title: ReadonlySignal<string>;
-  /** The paper that lies open. */
+  /** Whether the shown answer is a wide list or a picture; null if it can only be a picture. */
+  readonly shownAs: ReadonlySignal<'list' | 'picture' | null>;
+  /** The papers of the shown answer. */
+  readonly papers: ReadonlySignal<readonly Paper[]>;
+  readonly selection: ReadonlySignal<ReadonlySet<string>>;
+  readonly saved: Saved;
+  /** The id of the paper in the pane: the open one, or else the first unread one of a wide list. */
+  readonly inPane: ReadonlySignal<string | null>;
+  /** Set when a paper is opened. The pane takes the focus and resets it. */
+  readonly wantsPane: Signal<boolean>;
+  /** The paper in the pane. */
   readonly paper: ReadonlySignal<Loadable<PaperDetails>>;
   /** What the open paper leans on most, and what leans most on it. */
   readonly leans: ReadonlySignal<Leans | null>;
-  /** The ids of these papers: the left column names them, the map draws lines to them. Null while they are not known. */
+  /** The ids of these papers: the pane names them, the map draws lines to them. Null while they are not known. */
   readonly named: ReadonlySignal<ReadonlySet<string> | null>;
   /** The subjects of the whole graph. */
   readonly clusters: ReadonlySignal<readonly Cluster[]>;
@@ -56,6 +67,9 @@ export interface Explorer {
   examples(papers: readonly Paper[], abort: AbortSignal): Promise<readonly Example[]>;
   /** The address of the answer to what the server understood, in any workspace. */
   addressOf(asked: SaidQuestion): string;
+  /** The URL of a question, and the question of a URL. */
+  urlOf(question: Question): string;
+  questionAt(url: string): Question;
   readonly actions: Actions;
 }
 
@@ -66,9 +80,12 @@ export interface Actions {
   ask<Q extends Question>(question: Q): void;
   /** Asks what the server understood; a question about one paper alone opens it. @param others the other parts of a request */
   askSaid(asked: SaidQuestion, others?: readonly SaidQuestion[]): void;
-  /** Opens a paper in the left column. The picture stays as it is. */
+  show(as: 'list' | 'picture'): void;
+  /** Opens a paper in the pane, which takes the focus. List and picture stay as they are. */
   openPaper(id: string): void;
-  /** Opens a paper that was named: over the whole field when the picture does not show it. */
+  /** Shows a row's paper in the pane. The focus stays in the list, and Back does not revisit every row. */
+  followRow(id: string): void;
+  /** Opens a paper that was named, and closes the form that adds papers. */
   findPaper(id: string): void;
   closePaper(): void;
   select(ids: readonly string[]): void;
@@ -87,6 +104,8 @@ export interface Actions {
   announce(text: string): void;
   /** Asks everything again: after a failure, or when the graph has changed. */
   refresh(): void;
+  /** Asks only for the answer again. */
+  reloadAnswer(): void;
 }
 
 /** What the explorer needs of a browser's window. */
@@ -94,7 +113,8 @@ export interface AddressBar {
   read(): string;
   push(address: string): void;
   replace(address: string): void;
-  onChange(listener: () => void): void;
+  /** `isNew`: the URL was typed or followed, not reached by Back or Forward. */
+  onChange(listener: (isNew: boolean) => void): void;
 }
 
 /** Papers each way that stand beside an open one. */
@@ -102,9 +122,12 @@ const leansNamed = 3;
 
 export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): Explorer {
   const state = signal(parseAddress(kinds, addressBar.read()));
-  addressBar.onChange(() => {
-    state.value = parseAddress(kinds, addressBar.read());
+  addressBar.onChange((isNew) => {
+    const next = parseAddress(kinds, addressBar.read());
+    adjust(isNew ? next : step.withSelected(next, state.peek().selected));
   });
+  const saved = createSaved(api);
+  const wantsPane = signal(state.peek().paper !== null);
   const papersRead = signal<PapersRead>(new Map());
   const hovered = signal<string | null>(null);
   const ringed = signal<readonly string[]>([]);
@@ -122,13 +145,26 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   };
   const home = parseAddress(kinds, '/').question;
   const question = computed(() => state.value.question);
-  const openPaper = computed(() => state.value.paper);
+  const shown = computed(() => loaders.shown.state.value.value);
+  const papers = computed(() => (shown.value === null ? [] : shownKind().papers(shown.value.answer)));
+  const shownKind = () => kindOf(kinds, shown.value!.question.ask);
+  const shownAs = computed(() => {
+    const usual = shown.value === null ? undefined : shownKind().opensAs?.(shown.value.answer);
+    if (usual === undefined) return null;
+    // The form that adds papers takes the list's place, beside the picture.
+    return adding.value === null ? (state.value.show ?? usual) : 'picture';
+  });
+  const firstUnread = computed(() => papers.value.find(({ id }) => !papersRead.peek().has(id)) ?? papers.value[0]);
+  const inPane = computed(() => state.value.paper ?? (shownAs.value === 'list' ? firstUnread.value?.id : null) ?? null);
+  const selected = computed(() => state.value.selected);
+  const urlOf = (asked: Question) => printAddress(kinds, { question: asked, paper: null, selected: [] });
 
   function loadGraph(force = false) {
     loaders.stats.load('', (abort) => api.stats(abort), force);
     loaders.clusters.load('', (abort) => api.clusters(abort), force);
     loaders.lists.load('', (abort) => api.lists(abort), force);
     void keepRead(api.papersRead());
+    void saved.load();
   }
   async function keepRead(answer: Promise<PapersRead>) {
     try {
@@ -139,21 +175,20 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   }
   function loadAnswer(force = false) {
     const asked = question.value;
-    const key = printAddress(kinds, { question: asked, paper: null, selected: [] });
     const load = async (abort: AbortSignal) => {
       const answer = await kindOf(kinds, asked.ask).load(api, asked, abort);
       return { question: asked, answer };
     };
-    loaders.shown.load(key, load, force);
+    loaders.shown.load(urlOf(asked), load, force);
   }
   async function loadDetails(id: string, abort: AbortSignal): Promise<PaperDetails> {
     if (!isSystemId(id)) return api.paper(id, abort);
-    const system = shownPapers().find((each) => each.id === id);
+    const system = papers.peek().find((each) => each.id === id);
     if (system === undefined) throw new ApiError('not-found', 'This system is not part of the answer.');
     return systemDetails(system);
   }
   function loadPaper(force = false) {
-    const id = openPaper.value;
+    const id = inPane.value;
     if (id === null) {
       loaders.paper.clear();
       loaders.leans.clear();
@@ -169,14 +204,13 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   effect(() => loadPaper());
   effect(() => {
     const { status, value } = loaders.paper.state.value;
-    const id = openPaper.peek();
+    const id = state.peek().paper;
     // A link may call a paper by another of its names; lists and pictures know it by its id.
     if (status === 'ready' && value !== null && id !== null && value.id !== id) {
       adjust(step.withPaper(state.peek(), value.id));
     }
   });
 
-  const shown = computed(() => loaders.shown.state.value.value);
   const leans = computed(() => {
     const { status, value } = loaders.leans.state.value;
     return status === 'ready' ? value : null;
@@ -192,10 +226,6 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   function adjust(next: step.ViewState) {
     addressBar.replace(printAddress(kinds, next));
     state.value = next;
-  }
-  function shownPapers(): readonly Paper[] {
-    const now = shown.peek();
-    return now === null ? [] : kindOf(kinds, now.question.ask).papers(now.answer);
   }
   const actions: Actions = {
     goHome: () => actions.ask(home),
@@ -213,19 +243,21 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       else if (next !== undefined) actions.ask(next);
       request.value = others === undefined ? null : { parts: [asked, ...others], question: question.peek() };
     },
+    show: (as) => go({ ...state.peek(), show: as }),
     openPaper: (id) => {
       const { question: asked } = state.peek();
       const completed = kindOf(kinds, asked.ask).withPaper?.(asked, id) ?? null;
       if (completed === null) go(step.withPaper(state.peek(), id));
       else actions.ask(completed);
+      wantsPane.value = completed === null;
+    },
+    followRow: (id) => {
+      wantsPane.value = false;
+      (state.peek().paper === null ? go : adjust)(step.withPaper(state.peek(), id));
     },
     findPaper: (id) => {
-      const { question: asked } = state.peek();
-      const { isField = false, withPaper } = kindOf(kinds, asked.ask);
-      const isWaiting = (withPaper?.(asked, id) ?? null) !== null;
       adding.value = null;
-      if (isField || isWaiting || shownPapers().some((paper) => paper.id === id)) actions.openPaper(id);
-      else go(step.withPaper(step.withQuestion(state.peek(), home), id));
+      actions.openPaper(id);
     },
     closePaper: () => go(step.withPaper(state.peek(), null)),
     select: (ids) => adjust(step.withSelected(state.peek(), ids.filter(isPaper))),
@@ -233,9 +265,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       if (isPaper(id)) adjust(step.withToggled(state.peek(), id));
     },
     selectAnswer: () => {
-      const ids = shownPapers()
-        .map(({ id }) => id)
-        .filter(isPaper);
+      const ids = papers.peek().flatMap(({ id }) => (isPaper(id) ? id : []));
       adjust(step.withSelected(state.peek(), [...state.peek().selected, ...ids]));
     },
     clearSelection: () => adjust(step.withSelected(state.peek(), [])),
@@ -249,7 +279,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       ringed.value = ids;
     },
     openAdding: (text = '') => {
-      // An open paper lies over it.
+      // On a phone an open paper would cover the form.
       if (state.peek().paper !== null) actions.closePaper();
       adding.value = text;
     },
@@ -269,6 +299,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       loadGraph(true);
       loadPaper(true);
     },
+    reloadAnswer: () => loadAnswer(true),
   };
   return {
     api,
@@ -276,6 +307,9 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     shown,
     status: loaders.shown.state,
     title: computed(() => (shown.value === null ? '' : titleOf(kinds, shown.value))),
+    ...{ shownAs, papers, saved, inPane, wantsPane, urlOf },
+    selection: computed(() => new Set(selected.value)),
+    questionAt: (url) => parseAddress(kinds, url).question,
     paper: loaders.paper.state,
     leans,
     named: computed(() => (leans.value === null ? null : idsOf(leans.value))),
@@ -296,8 +330,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
       return found.filter((example) => example !== null);
     },
     offers: (paper) => kinds.flatMap((kind) => kind.about?.(paper) ?? []),
-    addressOf: (asked) =>
-      printAddress(kinds, { question: questionFor(kinds, asked) ?? home, paper: null, selected: [] }),
+    addressOf: (asked) => urlOf(questionFor(kinds, asked) ?? home),
     actions,
   };
 }

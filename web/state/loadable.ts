@@ -47,6 +47,6 @@ export function createLoader<T>(): Loader<T> {
   };
 }
 
-function asApiError(error: unknown): ApiError {
+export function asApiError(error: unknown): ApiError {
   return error instanceof ApiError ? error : new ApiError('internal', String(error));
 }

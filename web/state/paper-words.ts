@@ -1,5 +1,6 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { surname } from '../../graph/model/name-parts.ts';
 import { nameInTitle } from '../../graph/model/paper-label.ts';
 import { identifierLinks, webAddress } from '../../graph/model/paper-links.ts';
 import { printNumber } from '../../graph/model/print-number.ts';
@@ -42,6 +43,13 @@ export function authorsLine(authors: Paper['authors'], most = 3): string {
   if (names.length <= most) return names.join(', ');
   const shown = names.slice(0, most - 1);
   return `${shown.join(', ')} and ${names.length - shown.length} others`;
+}
+
+/** "Makarova et al. 2006 · Biology Direct". */
+export function byline({ authors, year, venue }: Pick<Paper, 'authors' | 'year' | 'venue'>): string {
+  const names = authors.slice(0, 2).map((author) => surname(author));
+  const who = authors.length > 2 ? `${names[0]} et al.` : names.join(' & ');
+  return [`${who} ${year ?? ''}`.trim(), venue].filter(Boolean).join(' · ');
 }
 
 /** Authors, venue and year on one line, as far as they are known; before them that it was retracted. */

@@ -23,8 +23,8 @@ export interface Kind<Q extends Question = Question, A = unknown> {
   title(question: Q, answer: A): string;
   /** The papers that the answer shows: what "select all" means. */
   papers(answer: A): readonly Paper[];
-  /** Whether the picture is the whole field, so that any paper can lie open beside it. */
-  readonly isField?: boolean;
+  /** For an answer that can be a wide list or a picture: which comes first. */
+  opensAs?(answer: A): 'list' | 'picture';
   /** A question that waits for one more paper takes the next one that is chosen; null when it waits for none. */
   withPaper?(question: Q, paper: string): Q | null;
   /** What of this kind can be asked about one paper. */

@@ -6,14 +6,16 @@ import type { Question } from './question.ts';
 
 export interface ViewState {
   readonly question: Question;
-  /** The paper that lies open in the left column, over the list. */
+  /** The paper that is open in the pane. */
   readonly paper: string | null;
   readonly selected: readonly string[];
+  /** The reader's choice, for an answer that can be shown either way. */
+  readonly show?: 'list' | 'picture';
 }
 
-/** Another question; the selection stays. */
+/** Another question. The selection stays, and within one kind of question the choice of list or picture. */
 export function withQuestion(state: ViewState, question: Question): ViewState {
-  return { ...state, question, paper: null };
+  return { ...(question.ask === state.question.ask && state), question, paper: null, selected: state.selected };
 }
 
 export function withPaper(state: ViewState, paper: string | null): ViewState {

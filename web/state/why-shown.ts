@@ -19,6 +19,11 @@ export function whyShown({ papers }: Pick<Answer, 'papers'>, item: AnswerPaper):
     : `${subject} and ${object}: ${item.why}`;
 }
 
+export function whyInTree(answer: Pick<Answer, 'papers'>, id: string): string | null {
+  const item = answer.papers.find(({ paper }) => paper.id === id);
+  return item === undefined ? null : whyShown(answer, item);
+}
+
 /** The citation between a paper and its parent, if it has a quotation. */
 function quotedBranch(
   { citations }: Pick<Answer, 'citations'>,

@@ -13,27 +13,29 @@ import { planKind } from '../questions/plan.ts';
 import { stemmaKind } from '../questions/stemma.ts';
 import { storyKind } from '../questions/story.ts';
 import type { Kind, Question, Shown } from '../state/question.ts';
+import { whyInTree } from '../state/why-shown.ts';
 import { FieldPanel } from './field/panel.tsx';
-import { ListPanel } from './list/panel.tsx';
 import { StemmaPanel } from './stemma/panel.tsx';
 
 export interface View {
   readonly kind: Kind;
-  /** What the left column shows: the question as a sentence whose parts can be changed, then its list. */
+  /** The wide list, or the outline beside the picture: the question as a sentence whose parts can be changed, then its list. */
   readonly Panel: ComponentType<Shown>;
   /** What the stage shows. The same component for two kinds stays where it is when one follows the other. */
   readonly Picture: ComponentType<Shown>;
+  /** Why a paper is part of the answer; null if it is not, or nothing can be said. */
+  readonly why?: ((answer: unknown, id: string) => string | null) | undefined;
 }
 
 /** The last one takes any address: it is what the page begins with. */
 export const views: readonly View[] = [
-  view(stemmaKind, { Panel: StemmaPanel, Picture: Stage }),
+  view(stemmaKind, { Panel: StemmaPanel, Picture: Stage, why: whyInTree }),
   viewLater(planKind, () => import('./plan/parts.ts')),
   viewLater(pathKind, () => import('./path/parts.ts')),
   viewLater(compareKind, () => import('./compare/parts.ts')),
   viewLater(storyKind, () => import('./story/parts.ts')),
   viewLater(mostCitedKind, () => import('./most-cited/parts.ts')),
-  view(listKind, { Panel: ListPanel, Picture: Stage }),
+  viewLater(listKind, () => import('./list/parts.ts')),
   view(fieldKind, { Panel: FieldPanel, Picture: Stage }),
 ];
 
@@ -41,6 +43,7 @@ export const views: readonly View[] = [
 interface Parts<Q extends Question, A> {
   readonly Panel: ComponentType<Shown<Q, A>>;
   readonly Picture: ComponentType<Shown<Q, A>>;
+  readonly why?: (answer: A, id: string) => string | null;
 }
 
 function view<Q extends Question, A>(kind: Kind<Q, A>, parts: Parts<Q, A>): View {
@@ -63,5 +66,6 @@ function viewLater<Q extends Question, A>(kind: Kind<Q, A>, fetchParts: () => Pr
     get Picture() {
       return loaded.parts!.Picture as ComponentType<Shown>;
     },
+    why: (answer, id) => loaded.parts!.why?.(answer as A, id) ?? null,
   };
 }

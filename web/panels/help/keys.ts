@@ -11,7 +11,7 @@ export const keyGroups: readonly KeyGroup[] = [
     keys: [
       ['/', 'ask about a paper or a topic'],
       ['?', 'this help'],
-      ['Tab', 'search, question, list or paper, map, selection'],
+      ['Tab', 'tabs, search, list, paper, picture, selection'],
     ],
   },
   {
@@ -34,8 +34,9 @@ export const keyGroups: readonly KeyGroup[] = [
   {
     where: 'In the list',
     keys: [
-      ['↑ ↓ Home End', 'from row to row'],
-      ['Enter, Space, A', 'open, select, select all'],
+      ['↑ ↓ Home End', 'from row to row; the paper on the right follows'],
+      ['Enter, Space, A', 'go to the paper, select, select all'],
+      ['Escape', 'from the paper back to its row'],
     ],
   },
   {

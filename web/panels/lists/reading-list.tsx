@@ -20,10 +20,10 @@ import {
   statuses,
 } from './entry-words.ts';
 
-export function ReadingList({ list }: { readonly list: ListWithEntries }) {
+export function ReadingList({ list, hasLines }: { readonly list: ListWithEntries; readonly hasLines: boolean }) {
   const status = useSignal<EntryStatus | null>(null);
   const { actions } = useExplorer();
-  const sections = sectionsOf(list, status.value);
+  const sections = hasLines ? sectionsOf(list, status.value) : [];
   const open = list.ambiguous + list.unresolved;
   return (
     <div class="list">
@@ -39,8 +39,8 @@ export function ReadingList({ list }: { readonly list: ListWithEntries }) {
         </button>
       )}
       <CompareWith id={list.id} />
-      <StatusChoice entries={list.items} status={status} />
-      {sections.length === 0 && <p class="empty muted">No line is like that.</p>}
+      {hasLines && <StatusChoice entries={list.items} status={status} />}
+      {hasLines && sections.length === 0 && <p class="empty muted">No line is like that.</p>}
       {sections.map((section) => (
         <OneSection key={section.name} section={section} />
       ))}
@@ -118,7 +118,7 @@ function OneEntry({ entry }: { readonly entry: Entry }) {
         <PaperButton key={paper.id} paper={paper} />
       ))}
       <span class="entry-reason muted">
-        <b class="entry-status">{entryStatus(entry)}</b> · line {entry.line} · {entryReason(entry)}
+        <b class="entry-status">{entryStatus(entry)}</b> · line {entry.line} of the file · {entryReason(entry)}
       </span>
       {isOpen && candidates.length > 0 && (
         <details>

@@ -13,7 +13,7 @@ export function Listings({ details: { listedIn } }: { readonly details: PaperDet
           <p dir="auto">
             {listing.listTitle}
             {listing.section.length > 0 && <> · {sectionName(listing.section)}</>}{' '}
-            <span class="muted">line {listing.line}</span>
+            <span class="muted">(line {listing.line} of its file)</span>
           </p>
           {listing.prose !== null && (
             <blockquote dir="auto" class="muted">

@@ -1,67 +1,85 @@
-/** Where to read the open paper, what can be asked about it, its BibTeX, and the selection. */
+/** What the reader does with the open paper (open it, mark it, save it, cite it), and what can be asked about it. */
 import type { PaperDetails } from '../../api/client.ts';
 import { networkOf, withExpanded } from '../../questions/network.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count, identifierLinks, readingAddresses } from '../../state/paper-words.ts';
+import { identifierLinks, readingAddresses } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
-import { CopyBibtex } from '../copy-bibtex.tsx';
-import { ownPdfUrl, ReadThePaper } from './pdf-links.tsx';
+import { CopyBibtex, Download } from '../copy-bibtex.tsx';
+import { Menu } from '../menu.tsx';
+import { SaveMenu } from '../saved/save-menu.tsx';
+import { ownPdfUrl } from './pdf-links.tsx';
 
 export function PaperActions({ details }: { readonly details: PaperDetails }) {
-  const { state, papersRead, actions, offers } = useExplorer();
-  const isSelected = state.value.selected.includes(details.id);
-  const expanded = withExpanded(state.value.question, [details.id]);
-  if (isSystemId(details.id)) return <ReadIt details={details} label="Its site" />;
+  const { papersRead, actions } = useExplorer();
+  const { id } = details;
+  const isRead = papersRead.value.has(id);
+  const address = ownPdfUrl(details) ?? readingAddresses(details)[0] ?? identifierLinks(details.identifiers)[0]?.href;
   return (
-    <div class="paper-actions">
-      <p class="button-row">
-        <ReadIt details={details} />
-        <CopyBibtex ids={[details.id]} name="BibTeX" done="Copied" />
-        <button
-          type="button"
+    <div class="paper-actions button-row">
+      {address !== undefined && (
+        <a class="button is-main" href={address} rel="noreferrer" target="_blank" title={address}>
+          Open
+        </a>
+      )}
+      {address === undefined && (
+        <a
           class="button"
-          aria-pressed={isSelected}
-          onClick={() => actions.toggleSelected(details.id)}
+          href={searchUrl(details)}
+          rel="noreferrer"
+          target="_blank"
+          title="No link is known: search Google Scholar"
         >
-          Select
-        </button>
-      </p>
-      {offers(details)
-        // The sections below lead to family trees.
-        .filter(({ question }) => question.ask !== 'stemma')
-        .map(({ says, question }) => (
-          <button key={says} type="button" class="link-button" onClick={() => actions.ask(question)}>
-            {says.replace('…', 'it')}
+          Find online
+        </a>
+      )}
+      {!isSystemId(id) && (
+        <>
+          <button type="button" class="button" onClick={() => actions.markRead(id, !isRead)}>
+            {isRead ? 'Mark as unread' : 'Mark as read'}
           </button>
-        ))}
-      <button
-        type="button"
-        class="link-button"
-        onClick={() => actions.ask(expanded ?? networkOf([details.id], [details.id]))}
-      >
-        {expanded === null ? 'Show its network' : 'Add its neighbours'}
-      </button>
-      <ReadThePaper details={details} />
-      <label class="paper-read">
-        <input
-          type="checkbox"
-          checked={papersRead.value.has(details.id)}
-          onChange={({ currentTarget }) => actions.markRead(details.id, currentTarget.checked)}
-        />
-        I have read it
-      </label>
+          <SaveMenu ids={[id]} />
+          <Menu label="Cite">
+            <CopyBibtex ids={[id]} isLink />
+            <Download ids={[id]} isLink />
+            <Download ids={[id]} isLink format="ris" />
+          </Menu>
+        </>
+      )}
     </div>
   );
 }
 
-function ReadIt({ details, label = 'Read it' }: { readonly details: PaperDetails; readonly label?: string }) {
-  const address = ownPdfUrl(details) ?? readingAddresses(details)[0] ?? identifierLinks(details.identifiers)[0]?.href;
-  if (address === undefined) return null;
-  const { pages } = details;
+function searchUrl({ title, authors, year }: PaperDetails): string {
+  return `https://scholar.google.com/scholar?q=${encodeURIComponent([title, authors[0]?.name, year].join(' '))}`;
+}
+
+export function PaperQuestions({ details }: { readonly details: PaperDetails }) {
+  const { state, selection, actions, offers } = useExplorer();
+  const { id } = details;
+  const expanded = withExpanded(state.value.question, [id]);
+  const questions = [
+    // The sections below lead to family trees.
+    ...offers(details).filter(({ question }) => question.ask !== 'stemma'),
+    {
+      says: expanded === null ? 'Show its network' : 'Add its neighbours',
+      question: expanded ?? networkOf([id], [id]),
+    },
+  ];
   return (
-    <a class="button is-main" href={address} rel="noreferrer" target="_blank" title={address}>
-      {label}
-      {pages === undefined ? '' : ` · ${count(pages, 'page')}`}
-    </a>
+    <p class="paper-actions button-row">
+      {questions.map(({ says, question }) => (
+        <button key={says} type="button" class="button" onClick={() => actions.ask(question)}>
+          {says.replace('…', 'it')}
+        </button>
+      ))}
+      <button
+        type="button"
+        class="button"
+        aria-pressed={selection.value.has(id)}
+        onClick={() => actions.toggleSelected(id)}
+      >
+        Select
+      </button>
+    </p>
   );
 }

@@ -29,17 +29,14 @@ interface PdfReport {
   readonly fetchedPdfs: { readonly failed: readonly { readonly why: string }[] };
 }
 
-export function ReadThePaper({ details }: { readonly details: PaperDetails }) {
+export function ExtractFromPdf({ details }: { readonly details: PaperDetails }) {
   const { id, versions, url, read = [], identifiers, listedIn } = details;
   const request = { path: pdfPath(id) };
   const mayBeLinked = url !== null || read.length > 0 || identifiers.arxiv !== undefined || listedIn.length > 0;
   // A server without the library sends no versions, and cannot ingest.
   const isOffered = mayBeLinked && versions !== undefined && ownPdfUrl(details) === undefined;
   if (!isOffered && jobOf(request).job === null) return null;
-  const result = ({ fetchedPdfs }: PdfReport) => fetchedPdfs.failed[0]?.why ?? 'Its PDF was read.';
-  return (
-    <JobButton label="Read the paper" request={request} isOffered={isOffered} result={result}>
-      {isOffered && 'Get references and quotations from its PDF:'}
-    </JobButton>
-  );
+  const result = ({ fetchedPdfs }: PdfReport) =>
+    fetchedPdfs.failed[0]?.why ?? 'References and quotations were extracted.';
+  return <JobButton label="Extract references from its PDF" request={request} isOffered={isOffered} result={result} />;
 }

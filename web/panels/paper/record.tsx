@@ -1,4 +1,4 @@
-/** For those who doubt or look further: abstract, identifiers, and the work as each source describes it. */
+/** For those who doubt or look further: identifiers, and the work as each source describes it. */
 import type { PaperDetails } from '../../api/client.ts';
 import { identifierLinks, readingAddresses, referencesKnown, webAddress } from '../../state/paper-words.ts';
 
@@ -6,12 +6,6 @@ export function Record({ details }: { readonly details: PaperDetails }) {
   return (
     <section>
       <h3>Record</h3>
-      {details.abstract !== null && (
-        <details>
-          <summary>Abstract</summary>
-          <p dir="auto">{details.abstract}</p>
-        </details>
-      )}
       <Addresses details={details} />
       <p class="muted">{referencesKnown(details)}.</p>
       <Versions details={details} />

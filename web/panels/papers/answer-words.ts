@@ -1,5 +1,4 @@
 /** How large an answer is and how much it rests on, in words. Pure. */
-import { missingTitlesNote } from '../../../graph/model/coverage.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Answer } from '../../state/answer.ts';
 import { count } from '../../state/paper-words.ts';
@@ -29,12 +28,8 @@ export function leftOutAsPassing(answer: Answer): string | null {
   return parts.length === 0 ? null : `${parts.join(', ')}: ${printNumber(all)} in all.`;
 }
 
-/** Which reference lists and titles the answer lacks; null when it has all. */
-export function provisional(answer: Answer): string | null {
-  return [knownReferences(answer), missingTitlesNote(answer.papers)].filter(Boolean).join(' ') || null;
-}
-
-function knownReferences({ completeness }: Answer): string | null {
+/** How many reference lists the answer lacks; null when it has all. */
+export function provisional({ completeness }: Answer): string | null {
   const { papers, papersWithReferences } = completeness;
   if (papers === 0 || papersWithReferences >= papers) return null;
   const share = `the reference lists of ${papersWithReferences} of ${count(papers, 'paper')} are known`;

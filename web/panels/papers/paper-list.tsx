@@ -1,16 +1,20 @@
 /**
- * Papers as a list that works without the picture: one line says why each is there. The arrow keys walk it, Enter opens a
- * paper, Space selects it; the paper pointed at shows on the picture, and the other way round.
+ * Papers as rows, wide or as the outline beside a picture. The arrow keys walk them and the paper pane follows, Enter goes to the
+ * pane, Space selects. The paper pointed at shows on the picture, and the other way round.
  */
-import { useSignal, useSignalEffect } from '@preact/signals';
+import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { pictureLabel, pictureTitle, starsTell } from '../../../graph/layout/picture-labels.ts';
+import { citationsWorldwide } from '../../../graph/model/coverage.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
-import { calledName, titleBeside } from '../../state/paper-words.ts';
+import type { Explorer } from '../../state/explorer.ts';
+import { byline, calledName, count, titleBeside } from '../../state/paper-words.ts';
 import { ListedMark } from '../listed-mark.tsx';
 import { type Quoted, QuoteLink } from '../paper/pdf-links.tsx';
+import { PaperName } from '../paper-button.tsx';
 import { ClusterDot } from './cluster-dot.tsx';
 
 export interface ListedPaper {
@@ -20,139 +24,190 @@ export interface ListedPaper {
   /** The citation that `says` describes. */
   readonly quoted?: Quoted | undefined;
   readonly isListed?: boolean;
+  /** Its number in a plan, which becomes a tick when it is read. */
+  readonly place?: number;
+  /** Shown at the end of the row. */
+  readonly end?: (tabIndex: number) => ComponentChildren;
 }
 
-/** So many are drawn at once: thousands would take long, and nobody reads them. */
-const drawnAtOnce = 60;
+/** More rows are drawn as the reader scrolls: thousands at once would take seconds. */
+const drawnAtOnce = 100;
 
 export function PaperList({ papers, label }: { readonly papers: readonly ListedPaper[]; readonly label: string }) {
-  const { hovered, actions } = useExplorer();
+  const explorer = useExplorer();
   const list = useRef<HTMLUListElement>(null);
+  const more = useRef<HTMLParagraphElement>(null);
   const drawn = useSignal(drawnAtOnce);
   const current = useSignal<string | null>(null);
   useEffect(() => {
     drawn.value = drawnAtOnce;
-  }, [papers]);
+  }, [papers[0]?.paper.id, papers.length]);
+  useEffect(() => {
+    if (more.current === null) return undefined;
+    const observer = new IntersectionObserver(([entry]) => {
+      if (entry!.isIntersecting) drawn.value += drawnAtOnce;
+    });
+    observer.observe(more.current);
+    return () => observer.disconnect();
+  }, [drawn.value, papers]);
   // By hand: hundreds of rows need not be drawn anew for one that changes.
   useSignalEffect(() => {
-    const id = hovered.value;
-    for (const row of list.current?.children ?? []) {
-      row.classList.toggle('is-pointed', row.getAttribute('data-paper') === id);
-    }
+    const row = list.current?.querySelector(`[data-paper="${CSS.escape(explorer.hovered.value ?? '')}"]`);
+    row?.classList.add('is-pointed');
+    return () => row?.classList.remove('is-pointed');
   });
   const shown = papers.slice(0, drawn.value);
-  const tabStop = shown.find(({ paper }) => paper.id === current.value)?.paper.id ?? shown[0]?.paper.id;
+  const tabStop = shown.find(({ paper }) => paper.id === current.value) ?? shown[0];
   const hasStars = starsTell(papers.map(({ paper, isListed }) => ({ paper, listed: isListed })));
-  const more = papers.length - shown.length;
   return (
     <>
-      <ul ref={list} class="paper-list" aria-label={label} onKeyDown={(event) => onListKey(event, actions)}>
+      <ul
+        ref={list}
+        class="paper-list"
+        aria-label={label}
+        onKeyDown={(event) => onListKey(event, explorer)}
+        onFocusIn={({ target }) => {
+          current.value = (target as Element).closest('li')!.dataset.paper!;
+        }}
+      >
         {shown.map((each) => (
           <Row
             key={each.paper.id}
             {...each}
             isListed={hasStars && each.isListed === true}
-            isTabStop={each.paper.id === tabStop}
-            onFocus={() => {
-              current.value = each.paper.id;
-            }}
+            tabIndex={each === tabStop ? 0 : -1}
           />
         ))}
       </ul>
-      {more > 0 && (
-        <button
-          type="button"
-          class="link-button more"
-          onClick={() => {
-            drawn.value += drawnAtOnce;
-          }}
-        >
-          {printNumber(more)} more
-        </button>
+      {papers.length > shown.length && (
+        <p ref={more} class="more muted">
+          {printNumber(papers.length - shown.length)} more
+        </p>
       )}
     </>
   );
 }
 
-interface RowProps extends ListedPaper {
-  readonly isTabStop: boolean;
-  readonly onFocus: () => void;
+/** On a phone the pane covers the list, so it cannot follow the rows. */
+const isPhone = (): boolean => matchMedia('(max-width: 700px)').matches;
+
+function Row(props: ListedPaper & { readonly tabIndex: number }) {
+  const { paper, quoted, place, end, tabIndex } = props;
+  const { selection, inPane, papersRead, shownAs, actions } = useExplorer();
+  const { id } = paper;
+  // Computed, so that a change redraws only the rows that it concerns.
+  const isSelected = useComputed(() => selection.value.has(id)).value;
+  const isOpen = useComputed(() => inPane.value === id).value;
+  const isRead = useComputed(() => papersRead.value.has(id)).value;
+  const [point, leave] = [() => actions.hover(id), () => actions.hover(null)];
+  const onClick = ({ shiftKey, ctrlKey, metaKey, detail }: MouseEvent): void => {
+    const isByKeyboard = detail === 0;
+    if (shiftKey || ctrlKey || metaKey) actions.toggleSelected(id);
+    else if (isByKeyboard || isPhone()) actions.openPaper(id);
+    else actions.followRow(id);
+  };
+  return (
+    <li data-paper={id} aria-current={isOpen || undefined} onMouseEnter={point} onMouseLeave={leave}>
+      <input
+        type="checkbox"
+        class="paper-tick"
+        tabIndex={-1}
+        aria-label={`Select ${calledName(paper)}`}
+        checked={isSelected}
+        onChange={() => actions.toggleSelected(id)}
+      />
+      {place !== undefined && (
+        <button
+          type="button"
+          class="plan-place"
+          tabIndex={tabIndex}
+          aria-pressed={isRead}
+          aria-label={`${place}, ${pictureLabel(paper)}: read`}
+          title={isRead ? 'Mark as unread' : 'Mark as read'}
+          onClick={() => actions.markRead(id, !isRead)}
+        >
+          {isRead ? '✓' : place}
+        </button>
+      )}
+      <button type="button" class="paper-row" tabIndex={tabIndex} onFocus={point} onBlur={leave} onClick={onClick}>
+        {shownAs.value === 'list' ? (
+          <WideText {...props} isRead={isRead && place === undefined} />
+        ) : (
+          <OutlineText {...props} />
+        )}
+      </button>
+      {end?.(tabIndex)}
+      {quoted !== undefined && <QuoteLink {...quoted} isTabStop={tabIndex === 0} />}
+    </li>
+  );
 }
 
-function Row({ paper, says, quoted, isListed, isTabStop, onFocus }: RowProps) {
-  const { state, actions } = useExplorer();
-  const isSelected = state.value.selected.includes(paper.id);
+function WideText({ paper, says, isListed, isRead }: ListedPaper & { readonly isRead: boolean }) {
+  const { saved } = useExplorer();
+  const isSaved = useComputed(() => saved.ids.value.has(paper.id)).value;
+  const marks = [paper.retracted && 'Retracted', isRead && '✓ Read', isSaved && 'Saved'].filter(Boolean);
+  return (
+    <>
+      <span class="paper-title">
+        <PaperName paper={paper} />
+      </span>
+      <span class="paper-cited muted">
+        {isListed && <ListedMark />}
+        {count(citationsWorldwide(paper), 'citation')}
+      </span>
+      <span class="paper-byline muted" dir="auto">
+        {marks.length > 0 && <span class="paper-marks">{marks.join(' · ')} · </span>}
+        {byline(paper)}
+        {says !== null && ` · ${says}`}
+      </span>
+    </>
+  );
+}
+
+function OutlineText({ paper, says, isListed }: ListedPaper) {
   const name = calledName(paper);
   const label = pictureLabel(paper);
   // Author and year say nothing by themselves: the title follows, as in the picture.
   const isByline = !label.startsWith(name) && !label.endsWith('…');
   const under = says ?? titleBeside(paper, name);
   return (
-    <li
-      class={isSelected ? 'is-selected' : ''}
-      data-paper={paper.id}
-      onMouseEnter={() => actions.hover(paper.id)}
-      onMouseLeave={() => actions.hover(null)}
-    >
-      <button
-        type="button"
-        class="paper-row"
-        tabIndex={isTabStop ? 0 : -1}
-        onFocus={() => {
-          onFocus();
-          actions.hover(paper.id);
-        }}
-        onBlur={() => actions.hover(null)}
-        onClick={(event) => {
-          if (event.shiftKey || event.ctrlKey || event.metaKey) actions.toggleSelected(paper.id);
-          else actions.openPaper(paper.id);
-        }}
-      >
-        <ClusterDot id={paper.id} />
-        {isByline ? (
-          <span dir="auto">
-            <b>{label}</b> {pictureTitle(paper)}
-          </span>
-        ) : (
-          <b dir="auto">{name}</b>
-        )}
-        <span class="muted">
-          {isListed && <ListedMark />}
-          {isByline && label.endsWith(` ${paper.year}`) ? '' : (paper.year ?? 'no year')}
+    <>
+      <span dir="auto">
+        <ClusterDot id={paper.id} /> <b>{isByline ? label : name}</b> {isByline && pictureTitle(paper)}
+      </span>
+      <span class="muted">
+        {isListed && <ListedMark />}
+        {isByline && label.endsWith(` ${paper.year}`) ? '' : (paper.year ?? 'no year')}
+      </span>
+      {under !== '' && (
+        <span class="paper-says muted" dir="auto">
+          {under}
         </span>
-        {under !== '' && (
-          <span class="paper-says muted" dir="auto">
-            {under}
-          </span>
-        )}
-      </button>
-      {quoted !== undefined && <QuoteLink {...quoted} isTabStop={isTabStop} />}
-      <input
-        type="checkbox"
-        class="paper-tick"
-        tabIndex={-1}
-        aria-label={`Select ${name}`}
-        checked={isSelected}
-        onChange={() => actions.toggleSelected(paper.id)}
-      />
-    </li>
+      )}
+    </>
   );
 }
 
-function onListKey(event: KeyboardEvent, actions: ReturnType<typeof useExplorer>['actions']): void {
+/** The arrow keys go on into the next list of the same answer. */
+function onListKey(event: KeyboardEvent, { inPane, actions }: Explorer): void {
   const { target, key } = event;
-  if (!(target instanceof HTMLButtonElement) || event.ctrlKey || event.metaKey || event.altKey) return;
-  const row = target.closest('li')!;
-  const rows = row.parentElement!.children;
-  const steps: Readonly<Record<string, Element | null | undefined>> = {
-    ArrowDown: row.nextElementSibling,
-    ArrowUp: row.previousElementSibling,
-    Home: rows[0],
-    End: rows[rows.length - 1],
-  };
-  if (key in steps) steps[key]?.querySelector('button')?.focus();
-  else if (key === ' ') actions.toggleSelected(row.dataset.paper!);
-  else if (key === 'a') actions.selectAnswer();
+  if (!(target instanceof HTMLElement) || event.ctrlKey || event.metaKey || event.altKey) return;
+  const rows = [...target.closest('.answer')!.querySelectorAll<HTMLElement>('.paper-list > li')];
+  const at = rows.indexOf(target.closest('li')!);
+  const steps: Readonly<Record<string, number>> = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: rows.length - 1 };
+  if (key in steps) {
+    const next = rows[steps[key]!];
+    next?.querySelector<HTMLElement>('.paper-row')?.focus();
+    if (next !== undefined && inPane.peek() !== null && !isPhone()) actions.followRow(next.dataset.paper!);
+  } else if (key === ' ' && target.matches('.paper-row')) actions.toggleSelected(rows[at]!.dataset.paper!);
+  else if (key === 'a') selectAll(target, actions);
   else return;
   event.preventDefault();
+}
+
+/** The answer's own button knows which papers a filter leaves. */
+function selectAll(row: HTMLElement, actions: Explorer['actions']): void {
+  const button = row.closest('.answer')!.querySelector<HTMLElement>('.select-all');
+  if (button === null) actions.selectAnswer();
+  else button.click();
 }

@@ -1,13 +1,13 @@
-/** Selects these papers, or every paper of the answer: the tray below has their BibTeX. */
+/** Adds these papers, or every paper of the answer, to the selection. */
 import { useExplorer } from '../../state/context.ts';
 
 export function SelectAll({ ids }: { readonly ids?: readonly string[] }) {
-  const { actions } = useExplorer();
+  const { state, actions } = useExplorer();
   return (
     <button
       type="button"
-      class="link-button"
-      onClick={() => (ids === undefined ? actions.selectAnswer() : actions.select(ids))}
+      class="link-button select-all"
+      onClick={() => (ids === undefined ? actions.selectAnswer() : actions.select([...state.peek().selected, ...ids]))}
     >
       Select all
     </button>

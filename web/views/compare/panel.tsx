@@ -8,7 +8,6 @@ import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
 import {
   type CompareAnswer,
   type CompareQuestion,
@@ -32,7 +31,6 @@ export function ComparePanel({ question, answer }: Shown<CompareQuestion, Compar
   const { part } = question;
   return (
     <>
-      <WayBack />
       <Sentence question={question} answer={answer} />
       {part === null ? (
         <Overview question={question} answer={answer} />
@@ -49,7 +47,6 @@ function SecondName({ first, likely }: HalfComparison) {
   const labels = pictureLabels(likely);
   return (
     <>
-      <WayBack />
       <Heading>
         {calledName(first)} and{' '}
         <NameField label="The second paper or topic" value="" choose={(and) => actions.ask(compareOf(first.id, and))} />
@@ -175,4 +172,10 @@ function WholePart({ question, answer, part }: ComparedProps & { readonly part: 
       <PaperList papers={answer[part].map((paper) => ({ paper, says: summaryInList(paper) ?? null }))} label={title} />
     </>
   );
+}
+
+export function why(answer: CompareAnswer, id: string): string | null {
+  if ('first' in answer) return null;
+  const part = parts.find((each) => answer[each].some((paper) => paper.id === id));
+  return answer.toRead.find(({ paper }) => paper.id === id)?.why ?? (part && partTitle(answer, part)) ?? null;
 }

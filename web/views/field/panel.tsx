@@ -5,6 +5,7 @@ import { byExport } from '../../../graph/model/export-files.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Cluster } from '../../api/client.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
+import { Examples } from '../../panels/examples.tsx';
 import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import type { FieldQuestion } from '../../questions/field.ts';
@@ -29,6 +30,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
     <>
       <Heading>{shownLists.length === 1 ? shownLists[0]!.title : 'The whole field'}</Heading>
       <p class="muted">{whatIsDrawn(answer, total, clusters.value.length)}</p>
+      <Examples />
       {!clustersSettled.value && <p class="muted">Looking for clusters …</p>}
       <ul class="subjects">
         {clusters.value.map((cluster) => (

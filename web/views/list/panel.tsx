@@ -1,19 +1,126 @@
-/** Papers of a cluster, of the whole field or of an answer; or a reading list line by line. */
+/** Papers of a cluster, a collection, a search, the whole field or an answer; or a reading list line by line. */
+import { useSignal } from '@preact/signals';
+import { printNumber } from '../../../graph/model/print-number.ts';
+import { summaryInList } from '../../../graph/model/summary.ts';
+import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
+import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
-import { onDemand } from '../../panels/on-demand.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
-import type { ListQuestion } from '../../questions/list.ts';
+import { ReadingList } from '../../panels/lists/reading-list.tsx';
+import { RemoveList } from '../../panels/lists/remove-list.tsx';
+import { Opening } from '../../panels/opening.tsx';
+import { SelectAll } from '../../panels/papers/select-all.tsx';
+import { WideList } from '../../panels/papers/wide-list.tsx';
+import { EditCollection } from '../../panels/saved/collections.tsx';
+import { SystemItself, SystemList } from '../../panels/system-list.tsx';
+import { Tabs } from '../../panels/tabs.tsx';
+import { isSavedList, type ListQuestion, listOf } from '../../questions/list.ts';
 import type { ListAnswer } from '../../questions/load-list.ts';
+import { mostCitedOf } from '../../questions/most-cited.ts';
+import { planOf } from '../../questions/plan.ts';
+import { storyOf } from '../../questions/story.ts';
+import { useExplorer } from '../../state/context.ts';
+import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
+import { whyInTree } from '../../state/why-shown.ts';
+import { OtherLists } from './other-lists.tsx';
 
-const ListBody = onDemand(async () => (await import('./list-body.tsx')).ListBody);
+const listTabs = [
+  { id: 'papers', name: 'Papers' },
+  { id: 'lines', name: 'Line by line' },
+] as const;
 
-export function ListPanel(shown: Shown<ListQuestion, ListAnswer>) {
+export function why(answer: ListAnswer, id: string): string | null {
+  const row = answer.groups.flatMap(({ papers }) => papers).find(({ paper }) => paper.id === id);
+  if (row === undefined) return whyInTree(answer, id);
+  return row.says === summaryInList(row.paper) ? null : row.says;
+}
+
+export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>) {
+  const { actions } = useExplorer();
+  const { name, groups, systems, system, readingList, topic, total = 0 } = answer;
+  const ids = [...new Set(groups.flatMap((group) => group.papers.map(({ paper }) => paper.id)))];
+  const collection = typeof question.of === 'object' && 'saved' in question.of ? question.of.saved : '';
+  const chosen = useSignal<'papers' | 'lines' | null>(null);
+  // An export is all papers; a curated list has talks, blogs and open lines too.
+  const tab = chosen.value ?? (readingList?.items.some(({ status }) => status !== 'matched') ? 'lines' : 'papers');
+  const isByLine = readingList !== null && tab === 'lines';
   return (
     <>
-      <WayBack />
-      <Heading>{shown.answer.name}</Heading>
-      <ListBody {...shown} />
+      <ThinTopic subject={answer.subject} />
+      <Heading tools={collection !== '' && <EditCollection key={collection} name={collection} />}>{name}</Heading>
+      <OtherLists question={question} />
+      <Opening of={answer} />
+      <p class="button-row list-actions">
+        {topic !== null && (
+          <button type="button" class="button" onClick={() => actions.ask(planOf(topic))}>
+            What to read first
+          </button>
+        )}
+        {topic !== null && (
+          <button type="button" class="button" onClick={() => actions.ask(storyOf(answer.cluster?.number ?? topic))}>
+            How it developed
+          </button>
+        )}
+        {topic !== null && answer.cluster === undefined && (
+          <button type="button" class="button" onClick={() => actions.ask(mostCitedOf(topic))}>
+            Most cited
+          </button>
+        )}
+        {ids.length > 0 && isByLine && <CopyBibtex ids={ids} />}
+        {ids.length > 0 && isByLine && <SelectAll ids={ids} />}
+      </p>
+      {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}
+      {readingList !== null && (
+        <Tabs
+          label="Show the list as"
+          tabs={listTabs}
+          chosen={tab}
+          choose={(next) => {
+            chosen.value = next;
+          }}
+        />
+      )}
+      {readingList !== null && <ReadingList list={readingList} hasLines={isByLine} />}
+      {answer.files !== undefined && (
+        <details>
+          <summary>{count(answer.files.length, 'file')}</summary>
+          <p class="field-lists">
+            {answer.files.map(({ id, title }) => (
+              <button
+                key={id}
+                type="button"
+                class="link-button"
+                dir="auto"
+                onClick={() => actions.ask(listOf({ readingList: id }, question.drawn))}
+              >
+                {title}
+              </button>
+            ))}
+          </p>
+        </details>
+      )}
+      {system !== null && <SystemItself system={system} />}
+      {system !== null && systems.length > 0 && <h3>Built on it</h3>}
+      {systems.length > 0 && <SystemList systems={systems} />}
+      {!isByLine && ids.length === 0 && systems.length === 0 && system === null && (
+        <p class="empty muted">
+          {isSavedList(question)
+            ? 'None yet. Open a paper in any answer to save it, write a note or mark it as read. Tick several to save them at once.'
+            : 'Nothing in this graph.'}
+        </p>
+      )}
+      {total > ids.length && (
+        <p class="answer-size muted">
+          The {printNumber(ids.length)} most cited of {count(total, 'paper')}.
+        </p>
+      )}
+      {!isByLine && (
+        <WideList
+          groups={groups}
+          label={name}
+          order={question.of === 'everything' ? 'most cited first' : 'in the order given'}
+        />
+      )}
     </>
   );
 }

@@ -1,26 +1,25 @@
-/** The most cited works as a ranking, with its order, length and kind of work to choose. */
+/** The most cited works as a ranking, with its length and kind of work to choose. */
 import { countedAmong } from '../../../graph/model/coverage.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { Choice } from '../../panels/choice.tsx';
-import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
+import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
-import { PaperList } from '../../panels/papers/paper-list.tsx';
-import { SelectAll } from '../../panels/papers/select-all.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
+import { WideList } from '../../panels/papers/wide-list.tsx';
 import { type MostCitedQuestion, type MostCitedShown, maxWorks, mostCitedKind } from '../../questions/most-cited.ts';
 import { useExplorer } from '../../state/context.ts';
-import { calledName, titleBeside } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
+import { OtherLists } from '../list/other-lists.tsx';
 
-const orders = [
-  ['citations', 'By citations'],
-  ['year', 'By year'],
-] as const;
 const types = [
   ['', 'All works'],
   ['book', 'Books'],
   ['review', 'Reviews'],
 ] as const;
+
+export function why({ ranking }: MostCitedShown, id: string): string | null {
+  const item = ranking.items.find(({ paper }) => paper.id === id);
+  return item === undefined ? null : `Cited by ${printNumber(item.citedBy)}. ${countedAmong(ranking)}`;
+}
 
 export function MostCitedPanel({ question, answer }: Shown<MostCitedQuestion, MostCitedShown>) {
   const { actions } = useExplorer();
@@ -30,16 +29,13 @@ export function MostCitedPanel({ question, answer }: Shown<MostCitedQuestion, Mo
   const { from, to, ...ofAnyYear } = question;
   const title = mostCitedKind.title(question, answer);
   const limits = [...new Set([10, 20, 50, 100, maxWorks, question.limit])].sort((a, b) => a - b);
-  const papers = ranking.items.map(({ paper, citedBy }) => {
-    const says = [`Cited by ${printNumber(citedBy)}`, titleBeside(paper, calledName(paper))];
-    return { paper, says: says.filter((part) => part !== '').join(' · ') };
-  });
+  const papers = ranking.items.map(({ paper, citedBy }) => ({ paper, says: `cited by ${printNumber(citedBy)} here` }));
   return (
     <>
-      <WayBack />
+      <ThinTopic subject={ranking.of} />
       <Heading>{title}</Heading>
+      <OtherLists question={question} />
       <p class="choices">
-        <Choice label="Order" value={question.sort} options={orders} choose={(sort) => ask({ ...question, sort })} />
         <Choice
           label="Number of works"
           value={String(question.limit)}
@@ -63,19 +59,13 @@ export function MostCitedPanel({ question, answer }: Shown<MostCitedQuestion, Mo
             choose={() => ask(ofAnyYear)}
           />
         )}
+        <span class="muted">{papers.length === 0 ? 'No such work is cited here.' : countedAmong(ranking)}</span>
       </p>
-      {papers.length === 0 && <p class="muted">No such work is cited here.</p>}
-      {papers.length > 0 && (
-        <>
-          <p class="button-row list-actions">
-            <CopyBibtex ids={papers.map(({ paper }) => paper.id)} />
-          </p>
-          <p class="answer-size muted">
-            {countedAmong(ranking)} <SelectAll />
-          </p>
-          <PaperList papers={papers} label={title} />
-        </>
-      )}
+      <WideList
+        groups={[{ title: null, papers }]}
+        label={title}
+        order={question.sort === 'year' ? 'oldest first' : 'most cited here first'}
+      />
     </>
   );
 }

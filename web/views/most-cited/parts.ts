@@ -1,2 +1,2 @@
 export { Stage as Picture } from '../../map/stage.tsx';
-export { MostCitedPanel as Panel } from './panel.tsx';
+export { MostCitedPanel as Panel, why } from './panel.tsx';

@@ -11,7 +11,6 @@ import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
 import { compareOf } from '../../questions/compare.ts';
 import { inTime, type PathQuestion, papersOnWays, pathOf, waysOf } from '../../questions/path.ts';
 import { planOf } from '../../questions/plan.ts';
@@ -33,7 +32,6 @@ export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
   const ways = waysOf(answer);
   return (
     <>
-      <WayBack />
       <Heading>
         How did{' '}
         <NameField
@@ -162,4 +160,9 @@ function NoWay({ answer: { connectors } }: { readonly answer: PathsAnswer }) {
       )}
     </>
   );
+}
+
+export function why({ steps }: PathsAnswer, id: string): string | null {
+  const step = steps.find(({ citing }) => citing === id) ?? steps.find(({ cited }) => cited === id);
+  return step === undefined ? null : [step.says, step.takes].filter(Boolean).join(': ');
 }

@@ -1,3 +1,3 @@
 /** What `views.ts` fetches with the first answer of this kind. */
-export { PathPanel as Panel } from './panel.tsx';
+export { PathPanel as Panel, why } from './panel.tsx';
 export { PathPicture as Picture } from './picture.tsx';

@@ -1,81 +1,122 @@
 /** The plan as a sentence whose parts can be changed, how far the reader is, its papers in order, and ways to take it along. */
+import { useEffect } from 'preact/hooks';
 import { starsTell } from '../../../graph/layout/picture-labels.ts';
-import { missingTitlesNote } from '../../../graph/model/coverage.ts';
+import { materialInWords } from '../../../graph/model/reasons-in-words.ts';
 import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
+import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
-import type { PlanQuestion } from '../../questions/plan.ts';
+import type { ListedPaper } from '../../panels/papers/paper-list.tsx';
+import { WideList } from '../../panels/papers/wide-list.tsx';
+import type { PlanAnswer, PlanQuestion } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
-import { calledName } from '../../state/paper-words.ts';
+import { rememberPlan } from '../../state/last-visit.ts';
+import { calledName, webAddress } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
-import { planLabels, planProgress, readingPlaces, weeksOf } from './plan-progress.ts';
-import { MaterialStep, PlanStep } from './plan-step.tsx';
+import { AddPaper, Choices, useChoice } from './choices.tsx';
+import { inHours, type Material, type PlannedPaper, planProgress, readingPlaces, weeksOf } from './plan-progress.ts';
 import './plan.css';
 
-export function PlanPanel({ question, answer }: Shown<PlanQuestion, Plan>) {
-  const { papersRead } = useExplorer();
+export function why({ stages, left }: Plan, id: string): string | null {
+  return [...stages.flatMap(({ papers }) => papers), ...left].find(({ paper }) => paper.id === id)?.why ?? null;
+}
+
+export function PlanPanel({ question, answer }: Shown<PlanQuestion, PlanAnswer>) {
+  const { api, shown, papersRead, urlOf } = useExplorer();
+  const choose = useChoice(answer);
+  useEffect(() => rememberPlan(urlOf(shown.peek()!.question)), [answer]);
   const progress = planProgress(answer, new Set(papersRead.value.keys()));
   const places = readingPlaces(answer);
-  const labels = planLabels(answer);
-  const hasStars = starsTell(answer.stages.flatMap(({ papers }) => papers));
-  const titles = missingTitlesNote(answer.stages);
+  const isEstimate = answer.stages.some(({ papers }) => papers.some(({ lengthUnknown }) => lengthUnknown));
+  const total = (hours: number): number => (isEstimate ? Math.round(hours) : hours);
+  const rowOf = ({ paper, why: says, hours, lengthUnknown, listed, companions }: PlannedPaper): ListedPaper => ({
+    ...{ paper, says, place: places.get(paper.id)! },
+    isListed: listed && starsTell(answer.stages.flatMap(({ papers }) => papers)),
+    end: (tabIndex) => (
+      <>
+        <span class="plan-hours muted">{!lengthUnknown && inHours(hours)}</span>
+        <button
+          type="button"
+          class="link-button plan-skip"
+          tabIndex={tabIndex}
+          aria-label={`Skip ${calledName(paper)}`}
+          onClick={() => choose(paper.id, 'skip')}
+        >
+          Skip
+        </button>
+        {companions.slice(0, 2).map(({ url, text, kind }) => (
+          <a
+            key={url}
+            class="quote-link"
+            href={webAddress(url) ?? '#'}
+            target="_blank"
+            rel="noreferrer"
+            tabIndex={tabIndex}
+          >
+            Easier: {text}, {kind}
+          </a>
+        ))}
+      </>
+    ),
+  });
+  const groups = answer.stages.map(({ title, papers, materials = [] }) => ({
+    title,
+    note: weeksOf(papers, answer.weeks, materials),
+    before: materials.map((material) => <MaterialRow key={material.url} material={material} />),
+    papers: papers.map(rowOf),
+  }));
   return (
     <>
-      <WayBack />
+      <ThinTopic subject={answer.goal} />
       <Sentence question={question} plan={answer} />
       <Opening of={answer} />
-      <progress class="plan-progress" max={progress.papers} value={progress.read} aria-label="Papers read" />
       <p class="plan-size muted">
-        <span>
-          {progress.read} of {progress.papers} papers read
-        </span>
-        <span>
-          {progress.hoursLeft} of {progress.hours} hours to go
-        </span>
+        {progress.read} of {progress.papers} papers read
+        <progress class="plan-progress" max={progress.papers} value={progress.read} aria-label="Papers read" />
+        {isEstimate && 'about '}
+        {total(progress.hoursLeft)} of {total(progress.hours)} hours to go
       </p>
-      {answer.stages.map(({ title, papers, materials = [] }) => (
-        <section key={title} class="plan-stage">
-          <h3>
-            <span dir="auto">{title}</span>
-            <span class="muted">{weeksOf(papers, answer.weeks, materials)}</span>
-          </h3>
-          <ol>
-            {materials.map((material) => (
-              <MaterialStep key={material.url} material={material} />
-            ))}
-            {papers.map((each) => (
-              <PlanStep
-                key={each.paper.id}
-                planned={each}
-                label={labels.get(each.paper.id)!}
-                place={places.get(each.paper.id)!}
-                isNext={each.paper.id === progress.next}
-                hasStars={hasStars}
-              />
-            ))}
-          </ol>
-        </section>
-      ))}
-      {titles !== null && <p class="muted">{titles}</p>}
+      <WideList groups={groups} label={`Study plan for ${answer.goal.text}`} order="in reading order" />
       <Left plan={answer} />
+      <Choices plan={answer} />
       <More question={question} plan={answer} />
-      <TakeAlong question={question} />
+      <p class="button-row more">
+        <a class="button" download href={api.planFile(answer.request, 'ics')}>
+          Download calendar
+        </a>
+        <a class="button" download href={api.planFile(answer.request, 'md')}>
+          Download Markdown
+        </a>
+      </p>
     </>
+  );
+}
+
+function MaterialRow({ material: { text, url, kind, hours } }: { readonly material: Material }) {
+  return (
+    <p class="plan-material">
+      <span>
+        <a dir="auto" href={webAddress(url) ?? '#'} target="_blank" rel="noreferrer">
+          {text}
+        </a>{' '}
+        <span class="muted">{materialInWords(kind)}</span>
+      </span>
+      <span class="plan-hours muted">{inHours(hours)}</span>
+    </p>
   );
 }
 
 const weekChoices = [1, 2, 3, 4, 6, 8, 12] as const;
 const hourChoices = [2, 3, 4, 5, 6, 8, 10, 15, 20] as const;
 
-function Sentence({ question, plan }: { readonly question: PlanQuestion; readonly plan: Plan }) {
+function Sentence({ question, plan }: { readonly question: PlanQuestion; readonly plan: PlanAnswer }) {
   const { actions } = useExplorer();
   const { weeks, hours } = question;
   const needed = plan.weeks.length;
   return (
-    <Heading>
+    <Heading tools={<AddPaper plan={plan} />}>
       Study plan for{' '}
       <NameField
         label="Paper or topic"
@@ -162,27 +203,6 @@ function More({ question, plan }: { readonly question: PlanQuestion; readonly pl
           {isWithoutRead ? 'Show what I know too' : 'Leave out what I know'}
         </button>
       )}
-    </p>
-  );
-}
-
-const formats = [
-  ['ics', 'Calendar'],
-  ['md', 'Markdown'],
-  ['bibtex', 'BibTeX'],
-] as const;
-
-function TakeAlong({ question }: { readonly question: PlanQuestion }) {
-  const { api, papersRead } = useExplorer();
-  const known = [...question.known, ...(question.isWithoutRead ? papersRead.value.keys() : [])];
-  return (
-    <p class="plan-take">
-      <span class="take-title muted">Take it along</span>
-      {formats.map(([format, name]) => (
-        <a key={format} class="button" download href={api.planFile({ ...question, known }, format)}>
-          {name}
-        </a>
-      ))}
     </p>
   );
 }

@@ -3,13 +3,13 @@ import { type Signal, useSignal } from '@preact/signals';
 import { Choice } from '../../panels/choice.tsx';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { FetchCiters, FetchReferences } from '../../panels/growing/fetch-more.tsx';
+import { MissingTitles } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { answerSize, leftOutAsPassing, partLookedAt, provisional } from '../../panels/papers/answer-words.ts';
 import { type ListOrder, listOrders, ordered } from '../../panels/papers/list-order.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { Tabs } from '../../panels/tabs.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
 import { mostPapers, type StemmaQuestion, stemmaKind, stemmaOf } from '../../questions/stemma.ts';
 import type { Answer } from '../../state/answer.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -29,7 +29,6 @@ export function StemmaPanel({ question, answer }: Shown<StemmaQuestion, Answer>)
   const order = useSignal<ListOrder>('most cited first');
   return (
     <>
-      <WayBack />
       <Heading>{stemmaKind.title(question, answer)}</Heading>
       <StemmaControls question={question} />
       <TreeFilter question={question} />
@@ -122,9 +121,10 @@ function Size({ question, answer, order }: Ordered) {
           </button>
         )}
         <SelectAll />
-        <CopyBibtex ids={ids} name="BibTeX of all" isLink />
+        <CopyBibtex ids={ids} isLink about="all papers" />
       </p>
       <Coverage question={question} answer={answer} />
+      <MissingTitles />
       {(known !== null || question.passing || leftOutAsPassing(answer) !== null) && (
         <details open={question.passing}>
           <summary>What is counted</summary>

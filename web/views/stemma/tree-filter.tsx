@@ -29,6 +29,7 @@ export function TreeFilter({ question }: { readonly question: StemmaQuestion }) 
     >
       <input
         ref={input}
+        class="field"
         type="search"
         maxLength={200}
         aria-label="Filter by words or author"

@@ -1,56 +1,62 @@
 /** The papers of a story in order, and the other stories of the field. */
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Story } from '../../api/client.ts';
-import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
+import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
-import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
-import { PaperList } from '../../panels/papers/paper-list.tsx';
-import { SelectAll } from '../../panels/papers/select-all.tsx';
-import { WayBack } from '../../panels/way-back.tsx';
+import { WideList } from '../../panels/papers/wide-list.tsx';
 import { type StoryQuestion, storyName, storyOf } from '../../questions/story.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
 import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
+import { reasonsOf } from './reasons.ts';
+
+export function why(story: Story, id: string): string | null {
+  const role = story.main.includes(id) ? 'On the main line of this story' : 'A key paper of this story';
+  return story.papers.some((paper) => paper.id === id) ? `${[role, ...reasonsOf(story, id)].join('. ')}.` : null;
+}
 
 export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
   const { actions, clusters } = useExplorer();
-  const ids = answer.papers.map(({ id }) => id);
-  const papers = answer.papers.map((paper) => ({ paper, says: summaryInList(paper) ?? null }));
+  const papers = answer.papers.map((paper) => ({
+    paper,
+    says: summaryInList(paper) ?? reasonsOf(answer, paper.id)[0] ?? null,
+  }));
   const others = clusters.value.filter(({ number }) => number !== question.of);
   return (
     <>
-      <WayBack />
+      <ThinTopic subject={answer.of} />
       <Heading>
         How did <NameField label="Topic" value={storyName(answer)} choose={(of) => actions.ask(storyOf(of))} /> develop?
       </Heading>
       <Opening of={answer} />
-      {ids.length === 0 ? (
+      {papers.length === 0 ? (
         <p>No citation joins its papers. Fetch their references to see how they follow from each other.</p>
       ) : (
         <>
           <p class="muted">
-            {ids.length} of {count(answer.among, 'paper')}, oldest first; {answer.main.length} lie on the main path.
+            Chosen from {count(answer.among, 'paper')}.{' '}
+            {answer.main.length > 1 &&
+              `${answer.main.length} form the main line: the chain of citations that most later work passes through.`}
           </p>
-          <p class="button-row story-actions">
-            <CopyBibtex ids={ids} />
-            <SelectAll ids={ids} />
-          </p>
-          <PaperList papers={papers} label="Papers of the story" />
-          <ModelNote papers={answer.papers} />
+          <WideList
+            groups={[{ title: null, papers }]}
+            label={`The story of ${storyName(answer)}`}
+            order="oldest first"
+          />
         </>
       )}
       {others.length > 0 && (
         <>
-          <h3>The story of a cluster</h3>
-          <p class="story-others">
+          <h3 class="more">The story of a cluster</h3>
+          <p class="chips">
             {others.map((cluster) => (
               <button
                 key={cluster.number}
                 type="button"
-                class="link-button"
+                class="chip"
                 onClick={() => actions.ask(storyOf(cluster.number))}
               >
                 {clusterName(cluster)}

@@ -1,3 +1,3 @@
 /** What `views.ts` fetches with the first answer of this kind. */
-export { StoryPanel as Panel } from './panel.tsx';
+export { StoryPanel as Panel, why } from './panel.tsx';
 export { StoryPicture as Picture } from './picture.tsx';

@@ -1,0 +1,39 @@
+/** The reader's collections, and changes to what the library keeps. A change that fails waits to be tried again. */
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { ApiError } from '../api/request.ts';
+import type { CollectionSummary, SavedApi } from '../api/saved-client.ts';
+import { asApiError } from './loadable.ts';
+
+type Change = () => Promise<unknown>;
+
+export interface Saved {
+  readonly collections: ReadonlySignal<readonly CollectionSummary[]>;
+  /** The papers of all collections. */
+  readonly ids: ReadonlySignal<ReadonlySet<string>>;
+  /** The changes that failed, oldest first. */
+  readonly failed: Signal<readonly { readonly error: ApiError; readonly change: Change }[]>;
+  load(): Promise<void>;
+  /** Runs a change after all earlier ones, so that two quick clicks cannot overwrite each other. */
+  change(change: Change): Promise<void>;
+}
+
+export function createSaved(api: SavedApi): Saved {
+  const collections = signal<readonly CollectionSummary[]>([]);
+  const failed: Saved['failed'] = signal([]);
+  let queue: Promise<unknown> = Promise.resolve();
+  return {
+    collections,
+    ids: computed(() => new Set(collections.value.flatMap(({ papers }) => papers))),
+    failed,
+    async load() {
+      // The answer reports a server that is gone; a server without the library has no collections.
+      collections.value = await api.collections().catch(() => collections.peek());
+    },
+    async change(change) {
+      queue = queue.then(change).catch((error: unknown) => {
+        failed.value = [...failed.peek(), { error: asApiError(error), change }];
+      });
+      await queue;
+    },
+  };
+}

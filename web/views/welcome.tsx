@@ -1,0 +1,46 @@
+/** The top of the first screen: for a newcomer what Stemma does, for a returning reader their plan. */
+import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { useLoaded } from '../panels/use-loaded.ts';
+import { type PlanQuestion, planKind } from '../questions/plan.ts';
+import { useExplorer } from '../state/context.ts';
+import { lastPlan } from '../state/last-visit.ts';
+
+export function Welcome() {
+  const { api, state, lists, stats, adding } = useExplorer();
+  const [demo] = useLoaded(JSON.stringify(lists.value.map(({ id }) => id)), (abort) => api.demoLists(abort));
+  if (state.value.question.ask !== 'field' || adding.value !== null) return null;
+  const isDemo = lists.value.length > 0 && lists.value.every(({ id }) => demo.value.value?.includes(id));
+  return (
+    <>
+      {(isDemo || stats.value?.papers === 0) && (
+        <p class="welcome">
+          <b>Stemma shows which papers build on which, and what to read first.</b>{' '}
+          {isDemo && 'This is a demo on distributed systems.'}
+        </p>
+      )}
+      {lastPlan.value !== null && <ContinuePlan url={lastPlan.value} />}
+    </>
+  );
+}
+
+/** Shows nothing if the plan's subject has left the graph. */
+function ContinuePlan({ url }: { readonly url: string }) {
+  const { api, papersRead, actions, questionAt } = useExplorer();
+  const question = questionAt(url) as PlanQuestion;
+  const [loaded] = useLoaded(url, (abort) => planKind.load(api, question, abort));
+  const plan = loaded.value.value;
+  if (plan === null) return null;
+  const papers = planKind.papers(plan);
+  const unread = papers.filter(({ id }) => !papersRead.value.has(id));
+  return (
+    <p class="continue-plan">
+      <button type="button" class="button is-main" onClick={() => actions.ask(question)}>
+        Continue your plan
+      </button>
+      <span class="muted" dir="auto">
+        {plan.goal.text}: {papers.length - unread.length} of {papers.length} read
+        {unread[0] !== undefined && ` · next: ${pictureLabel(unread[0])}`}
+      </span>
+    </p>
+  );
+}
