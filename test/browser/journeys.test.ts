@@ -264,7 +264,9 @@ test('the papers that are cited only in passing are shown on request', async ({ 
 test('the rows of a course add up to its hours', async ({ page }) => {
   await open(page, '/?plan=distributed-systems+(section)&weeks=12');
   await expect(page.getByRole('link', { name: 'CAP Theorem' })).toBeVisible();
-  const times = (await page.locator('.plan-hours').allTextContents()).map((text) => /([\d.]+) (h|min)$/.exec(text));
+  // A paper of unknown length shows no hours and counts as two; the total is then rounded.
+  const texts = await page.locator('.plan-hours').allTextContents();
+  const times = texts.map((text) => /([\d.]+) (h|min)$/.exec(text || '2 h'));
   const total = times.reduce((sum, [, number, unit]) => sum + Number(number) / (unit === 'h' ? 1 : 60), 0);
-  await expect(page.locator('.plan-size')).toContainText(`of ${total} hours`);
+  await expect(page.locator('.plan-size')).toContainText(`of ${texts.includes('') ? Math.round(total) : total} hours`);
 });
