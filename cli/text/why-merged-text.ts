@@ -22,7 +22,7 @@ export function describeWhyMerged(why: WhyMerged): string {
     ...section('List lines', why.lines.flatMap(lineText)),
     ...section('Where each value comes from', why.fields.flatMap(fieldText)),
     ...section('Its reference list', why.references.map(referencesText)),
-    ...section('Other ids that lead here', why.aliases.map(aliasText)),
+    ...section('Other ids that lead here', why.aliases.flatMap(aliasText)),
     ...section('Nearly joined, and kept apart', why.nearMisses.flatMap(nearText)),
     '',
     'Wrong? stemma review decides it: "different" holds two ids apart, "same" joins them.',
@@ -45,11 +45,11 @@ function membersText({ members, notShown }: WhyMerged): string[] {
 }
 
 function memberText(member: Member): string[] {
-  const { kind, id, title, authors, year, strings, sources, joinedBy } = member;
+  const { kind, id, paperId, title, authors, year, strings, sources, joinedBy } = member;
   const who = authors.length === 0 ? 'no authors' : shorten(authors.join(', '), 40);
   const what =
     kind === 'record' ? `record ${id}` : `printed by ${count(strings, 'string')} (${sources.join(', ')}), ${id}`;
-  const lines = [what, `  "${shorten(title, lineLength)}" ${who}, ${year ?? 'no year'}`];
+  const lines = [what, `  "${shorten(title, lineLength)}" ${who}, ${year ?? 'no year'}`, `  id ${paperId}`];
   if (joinedBy === null) return [...lines, '  stands for the work'];
   const { rule, because, similarity, authorShare, yearGap } = joinedBy;
   const facts = [
@@ -79,9 +79,10 @@ function referencesText({ record, stated, listed, found }: WhyMerged['references
   return `${record}: ${stated === null ? 'no number stated' : `${stated} stated`}, ${listed} listed, ${found} found`;
 }
 
-function aliasText({ alias, from, kind }: WhyMerged['aliases'][number]): string {
+function aliasText({ alias, from, kind, described }: WhyMerged['aliases'][number]): string[] {
   const kinds = { identifier: 'given by', 'printed-title': 'what is printed by', 'former-id': 'a former id' };
-  return `${alias}  ${kinds[kind]}${from.length === 0 ? '' : ` ${shorten(from.join(', '), lineLength)}`}`;
+  const line = `${alias}  ${kinds[kind]}${from.length === 0 ? '' : ` ${shorten(from.join(', '), lineLength)}`}`;
+  return described === null ? [line] : [line, `  ${shorten(described, lineLength)}`];
 }
 
 function nearText({ id, title, authors, year, similarity, because }: WhyMerged['nearMisses'][number]): string[] {

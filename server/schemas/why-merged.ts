@@ -8,6 +8,7 @@ const member = z
   .strictObject({
     kind: z.enum(['record', 'printed']).describe('One source’s record, or what reference strings print alike'),
     id: z.string().describe("The record's key; of a printed form `record#order` of its first string"),
+    paperId: z.string().describe('The id that it gives the work; decisions on pairs take it'),
     title: z.string(),
     authors: z.array(z.string()),
     year: z.int().nullable(),
@@ -79,6 +80,7 @@ export const whyMerged = z
       z.strictObject({
         alias: z.string(),
         from: z.array(z.string()),
+        described: z.string().nullable().describe('How a record or reference that gives it describes the work'),
         kind: z.enum(['identifier', 'printed-title', 'former-id']),
       }),
     ),

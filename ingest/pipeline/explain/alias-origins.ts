@@ -1,4 +1,5 @@
 /** Which other ids lead to a work, and who gave them to it. */
+import type { Form } from '../../works/forms.ts';
 import { identityKeys } from '../../works/shared-keys.ts';
 import type { PaperEvidence } from './field-origins.ts';
 
@@ -6,6 +7,8 @@ export interface AliasOrigin {
   readonly alias: string;
   /** Keys of records, and how many strings print it; empty when only a former id. */
   readonly from: readonly string[];
+  /** How a record or reference that gives it describes the work. */
+  readonly described: string | null;
   readonly kind: 'identifier' | 'printed-title' | 'former-id';
 }
 
@@ -18,7 +21,13 @@ export function aliasOrigins(aliases: readonly string[], { forms }: PaperEvidenc
     return {
       alias,
       from: [...records, ...(strings === 0 ? [] : [`${strings} string${strings === 1 ? '' : 's'}`])],
+      described: having[0] === undefined ? null : descriptionOf(having[0]),
       kind: isIdentifier ? 'identifier' : having.length > 0 ? 'printed-title' : 'former-id',
     };
   });
+}
+
+function descriptionOf({ record, prints, wholeString, comparable: { year } }: Form): string {
+  const { title, authors } = record ?? prints[0]!;
+  return wholeString === null ? [authors[0]?.name, year, title].filter(Boolean).join(', ') : title;
 }

@@ -22,6 +22,8 @@ export interface Member {
   readonly kind: 'record' | 'printed';
   /** The record's key; for a printed form the place of its first string, `record#order`. */
   readonly id: string;
+  /** The id that it gives the work; decisions on pairs take it. */
+  readonly paperId: string;
   readonly title: string;
   readonly authors: readonly string[];
   readonly year: number | null;
@@ -175,6 +177,7 @@ function toMember(form: Form, id: string, strings: readonly ReferenceString[], j
   return {
     kind: record === undefined ? 'printed' : 'record',
     id,
+    paperId: form.idKeys[0] ?? form.titleId,
     title: said.title ?? first!.raw,
     authors: said.authors.map(({ name }) => name),
     year: said.year,
