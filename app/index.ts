@@ -2,7 +2,6 @@
 export type { Paper } from '../graph/answers/paper.ts';
 export type { Question } from '../graph/answers/question.ts';
 export type { Subject } from '../graph/answers/study.ts';
-export type { Answered } from '../graph/catalog/ask.ts';
 export type { QuestionAnswers, QuestionInputs, QuestionName } from '../graph/catalog/questions.ts';
 export type { ExportFormat } from '../graph/export/export-formats.ts';
 export { StemmaError } from '../graph/model/errors.ts';

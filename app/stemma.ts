@@ -3,7 +3,7 @@ import type { ExpandOptions } from '../graph/answers/growth.ts';
 import type { Paper } from '../graph/answers/paper.ts';
 import type { Question, QuestionOf } from '../graph/answers/question.ts';
 import type { Subject } from '../graph/answers/study.ts';
-import type { Answered } from '../graph/catalog/ask.ts';
+import type { Answered as AnsweredQuestion } from '../graph/catalog/ask.ts';
 import type { QuestionAnswers, QuestionInputs, QuestionName } from '../graph/catalog/questions.ts';
 import type { ExportFormat } from '../graph/export/export-formats.ts';
 import type { Finding, FindingKind } from '../graph/model/finding.ts';
@@ -112,10 +112,12 @@ export interface CheckResult {
 export type QuestionKind = Question['ask'];
 
 /** An answer with its question. Test `kind` to narrow both. */
-export type AskResult<A extends QuestionKind = QuestionKind> = { [K in A]: Answered<K> & { readonly kind: K } }[A];
+export type AskResult<A extends QuestionKind = QuestionKind> = {
+  [K in A]: AnsweredQuestion<K> & { readonly kind: K };
+}[A];
 
-/** Words can ask a question of any kind, so they fit only where every kind is expected. */
-type Words<A extends QuestionKind> = QuestionKind extends A ? string : never;
+/** Another name of `AskResult`. */
+export type Answered<A extends QuestionKind = QuestionKind> = AskResult<A>;
 
 /** A name that has several meanings in the graph. */
 export interface AmbiguousName {
@@ -139,12 +141,10 @@ export interface Stemma {
   ingest(inputs: string | TextInput | readonly (string | TextInput)[], options?: IngestOptions): Promise<Report>;
   /** Fetches more citing papers, or the references, of papers in the graph. */
   expand(papers: string | readonly string[], options?: ExpandOptions & CallOptions & ProgressOptions): Promise<Report>;
-  /** Answers a question in words, or a typed one. Rejects with `ambiguous` or `bad-input` rather than guess. */
-  ask<A extends QuestionKind = QuestionKind>(
-    question: Words<A> | QuestionOf<A>,
-    options?: CallOptions,
-  ): Promise<AskResult<A>>;
-  /** @deprecated Nothing checks that the words ask a question of this kind. Leave out the type and test `kind`. */
+  /**
+   * Answers a question in words, or a typed one. Rejects with `ambiguous` or `bad-input` rather than guess.
+   * Nothing checks that words ask a question of the kind `A`: leave out the type, and test `kind`.
+   */
   ask<A extends QuestionKind = QuestionKind>(
     question: string | QuestionOf<A>,
     options?: CallOptions,

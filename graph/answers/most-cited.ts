@@ -10,7 +10,12 @@ export const mostCited = z
   .strictObject({
     of: subject.exactOptional(),
     counted: z.int().nullable().describe('Papers of the subject whose references were counted; null: the whole graph'),
-    items: z.array(z.strictObject({ paper, citedBy: z.int().describe('Counted papers that cite it') })),
+    items: z
+      .array(
+        z.strictObject({ ...paper.partial().shape, paper, citedBy: z.int().describe('Counted papers that cite it') }),
+      )
+      .describe('In an answer of `ask`, each item also has the fields of its `paper`'),
+    next: z.null().exactOptional(),
     scope: scopeIfAny,
   })
   .meta({ id: 'MostCited' });

@@ -59,7 +59,11 @@ const lineage = async <T>(
 const adapters: { readonly [A in Question['ask']]?: Adapter<A> } = {
   descendants: lineage,
   ancestors: lineage,
-  'most-cited': async (question, handle, engine) => handle(await onlyPapers(engine, question)),
+  'most-cited': async (question, handle, engine) => {
+    const answer = await handle(await onlyPapers(engine, question));
+    // These words were first released with a page of papers as their answer.
+    return { ...answer, items: answer.items.map((item) => ({ ...item.paper, ...item })), next: null };
+  },
   path: ({ of, and }, handle) => handle({ from: of, to: and }),
   prerequisites: async (question, handle, engine) => {
     const keep = await narrowedBy(engine, question);

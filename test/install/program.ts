@@ -1,5 +1,5 @@
 /** A user's program that calls every method without a cast. `run.sh` compiles it against the installed package. */
-import { type Answered, openStemma, type Paper, type Progress, type Report, StemmaError } from 'stemma';
+import { type Answered, openStemma, type Paper, type Progress, type Report, type Stemma, StemmaError } from 'stemma';
 
 function expect(isTrue: boolean, what: string): asserts isTrue {
   if (!isTrue) throw new Error(`Expected ${what}.`);
@@ -39,6 +39,14 @@ try {
   const named = await stemma.ask<'plan'>('a reading plan for Raft');
   const declared: Answered<'plan'> = await stemma.ask('a reading plan for Raft');
   expect(named.answer.hours === declared.answer.hours, 'the same plan');
+
+  // They also keep results as `Answered`, and wrap the method.
+  const wrapper: Pick<Stemma, 'ask'> = { ask: (q, o) => stemma.ask(q, o) };
+  const history: Answered[] = [result];
+  let current = await wrapper.ask('what builds on Raft');
+  history.unshift(current);
+  current = history.pop()!;
+  expect(current === result, 'the first result');
 
   const { prerequisites, ambiguous = [] } = await stemma.query('prerequisites', { of: 'Raft' });
   for (const { others } of ambiguous) for (const of of others) await stemma.ask({ ask: 'prerequisites', of });
