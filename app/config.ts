@@ -1,13 +1,13 @@
 /** Reads the environment variables once, at the start, into one frozen value. Reports all invalid values together. */
 import { existsSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
-import { homedir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import envPaths from 'env-paths';
 import { StemmaError } from '../graph/index.ts';
 import { decodeBytes } from '../ingest/read/entry/encoding.ts';
 import { type SourceName, sourceNames } from '../ingest/sources/source-names.ts';
+import { expandHome } from './home-path.ts';
 import type { SettingName } from './settings.ts';
 
 export interface Config {
@@ -243,7 +243,7 @@ class EnvironmentReader {
 }
 
 function absolute(path: string): string {
-  const expanded = path === '~' || path.startsWith('~/') ? join(homedir(), path.slice(1)) : path;
+  const expanded = expandHome(path);
   return isAbsolute(expanded) ? expanded : resolve(expanded);
 }
 

@@ -1,10 +1,21 @@
-/** Keeps text from lists and sources from controlling the terminal. */
+/** Prepares text for the terminal. */
 
 // Control characters, and the overrides that turn the rest of a line around; not the marks of writing from right to left,
 // which titles need.
 const steering = /(?![\t\n])[\p{Cc}\u202d\u202e]/gu;
 
+let given: { readonly workspace: string; readonly commands: RegExp } | undefined;
+
+/** From now on, printed commands name this workspace, unless they name one themselves. */
+export function nameWorkspaceInCommands(workspace: string | undefined, commands: readonly string[]): void {
+  // A title can have the word "stemma" too, so it counts only where messages begin a command.
+  const pattern = `(?<=^ *|[:.?] |\`|\\b(?:[Rr]un|then|with) )stemma(?= (?:${commands.join('|')})\\b(?!.*--workspace))`;
+  given = workspace === undefined ? undefined : { workspace, commands: new RegExp(pattern, 'gm') };
+}
+
 /** The text with a visible stand-in for every character that a terminal would obey instead of showing. */
 export function printable(text: string): string {
-  return text.replace(steering, '\ufffd');
+  const named =
+    given === undefined ? text : text.replace(given.commands, () => `stemma --workspace ${given!.workspace}`);
+  return named.replace(steering, '\ufffd');
 }

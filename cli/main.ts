@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The entry of the `stemma` command: checks the Node version, runs the program, turns failures into one clear message. */
 import type { Command } from 'commander';
+import { expandHome } from '../app/home-path.ts';
 import { packageVersion } from '../app/package-version.ts';
 import { printable } from '../app/printable.ts';
 import { exitCodeOf, exitCodes } from './run/exit-codes.ts';
@@ -10,7 +11,7 @@ async function main(): Promise<void> {
   const { createProgram } = await import('./program/program.ts');
   const program = createProgram(packageVersion());
   throwInsteadOfExit(program);
-  await program.parseAsync();
+  await program.parseAsync(process.argv.map(expandHome));
 }
 
 /** Also on subcommands: commander would exit with its own exit codes. */

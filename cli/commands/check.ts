@@ -6,7 +6,7 @@ import { describeOnline, type OnlineOptions, openOnline } from '../../app/online
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { StemmaError } from '../../graph/index.ts';
-import { acceptFindings, type FindingKind, findingKinds } from '../../ingest/index.ts';
+import { acceptFindings, type FindingKind, findingKinds, writeWhole } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runPlan } from '../run/ingesting.ts';
 import { checkAsMarkdown } from '../text/check-markdown.ts';
@@ -22,6 +22,7 @@ export interface CheckCommandOptions extends Overrides, Pick<OnlineOptions, 'off
   readonly patch?: boolean;
   readonly accept?: boolean;
   readonly format: string;
+  readonly output?: string;
 }
 
 const writers: Readonly<Record<string, (file: CheckedFile) => string>> = {
@@ -60,7 +61,9 @@ export async function checkCommand(name: string, options: CheckCommandOptions): 
     const told = [...describeOnline(file.online, online), ...uncheckedInWords(file)];
     process.stderr.write(printable(told.map((line) => `${line}\n`).join('')));
     if (options.patch === true) process.stderr.write(printable(checkInWords(file)));
-    process.stdout.write(options.patch === true ? file.patch : write(file));
+    const text = options.patch === true ? file.patch : write(file);
+    if (options.output === undefined) process.stdout.write(text);
+    else await writeWhole(options.output, text);
     process.exitCode = exitCodeOf(file);
   } finally {
     await online.open.close();

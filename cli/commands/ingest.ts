@@ -2,6 +2,7 @@
 
 import { bundledPlan, type IngestPlan, listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
+import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { isUnrelated } from '../../app/unrelated-list.ts';
 import { type GraphStore, StemmaError } from '../../graph/index.ts';
@@ -63,7 +64,7 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
       const report = await runPlan(stores, plan, { json: options.json === true, always: true, home: config.home });
       if (report === null) continue;
       const told = describeOnline(report.online, online).map((line) => `${line}\n`);
-      if (options.json !== true) process.stderr.write(told.join(''));
+      if (options.json !== true) process.stderr.write(printable(told.join('')));
       const asJson = () => `${JSON.stringify({ ...report, counts: stores.library.works.evidenceCounts() })}\n`;
       process.stdout.write(options.json === true ? asJson() : describeReport(report));
       if (options.json !== true && options.bundled !== true) await offerWorkspace(stores.graph, report.lists);
@@ -79,8 +80,10 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
 async function offerWorkspace(graph: GraphStore, lists: readonly { readonly id: string }[]): Promise<void> {
   // Lists that are given together are meant to be together. A graph that cannot be reached is reported elsewhere.
   if (lists.length !== 1 || !(await isUnrelated(graph, lists[0]!.id).catch(() => false))) return;
-  process.stderr.write(`These papers share almost no references with your other lists. To keep them apart:
-  stemma workspaces create NAME, the same ingest with --workspace NAME, then stemma lists remove ${lists[0]!.id} --prune\n`);
+  process.stderr.write(
+    printable(`These papers share almost no references with your other lists. To keep them apart:
+  stemma workspaces create NAME, the same ingest with --workspace NAME, then stemma lists remove ${lists[0]!.id} --prune\n`),
+  );
 }
 
 /** Options that take several words take the list as well when it stands behind them. */

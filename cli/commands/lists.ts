@@ -23,7 +23,7 @@ export async function listsCommand(options: ListsCommandOptions): Promise<void> 
     }
     if (options.json === true) process.stdout.write(lists.map((list) => `${JSON.stringify(list)}\n`).join(''));
     else if (lists.length === 0)
-      process.stderr.write('The graph has no lists. Add one with: stemma ingest README.md\n');
+      process.stderr.write(printable('The graph has no lists. Add one with: stemma ingest README.md\n'));
     else process.stdout.write(printable(lists.map((list) => describeList(list)).join('')));
   });
 }
@@ -65,7 +65,7 @@ export async function removeListCommand(ids: readonly string[], options: ListsCo
       options.prune === true
         ? `Pruned ${counted((await prune(stores, { dry: false })).papers, 'paper')}.`
         : 'Its papers stay until you run stemma prune.';
-    process.stderr.write(`Removed ${ids.join(', ')}${with_}. ${rest}\n`);
+    process.stderr.write(printable(`Removed ${ids.join(', ')}${with_}. ${rest}\n`));
   });
 }
 

@@ -1,5 +1,6 @@
 /** `stemma prune`: shows the papers that no list or collection leads to, then removes them. */
 
+import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type PruneReport, prune } from '../../ingest/index.ts';
 import { confirmed } from '../run/confirm.ts';
@@ -27,7 +28,7 @@ export async function pruneCommand(options: PruneCommandOptions): Promise<void> 
 
 async function agreed({ yes, json }: PruneCommandOptions): Promise<boolean> {
   if (yes === true || (json !== true && (await confirmed('Remove them?')))) return true;
-  process.stderr.write('Nothing was removed. To remove them: stemma prune --yes\n');
+  process.stderr.write(printable('Nothing was removed. To remove them: stemma prune --yes\n'));
   return false;
 }
 

@@ -72,6 +72,7 @@ export function addCheck(program: Command): void {
     .option('--accept', 'do not report again what is found now')
     .option('--since <list>', 'only what an earlier version of the list did not have')
     .option('--format <format>', 'text, json, sarif or md', 'text')
+    .option('--output <file>', 'write into a file instead of standard output')
     .option('--offline', 'use no network: only what is known and cached answers')
     .option('--refresh', 'ignore cached answers')
     .option('--sources <names...>', sourcesHelp)
@@ -85,7 +86,7 @@ Exit codes: 0 nothing found, 1 something found, 3 nothing found, but some source
 Examples:
   stemma check README.md
   stemma check README.md --patch | git apply
-  stemma check README.md --only retracted dead-link --format sarif > list.sarif\n`,
+  stemma check README.md --only retracted dead-link --format sarif --output list.sarif\n`,
     )
     .action(async (list, options) => (await import('../commands/check.ts')).checkCommand(list, options));
 }

@@ -1,5 +1,6 @@
 /** The `workspaces` command, and the option that names a workspace for any command. */
 import type { Command } from 'commander';
+import { nameWorkspaceInCommands } from '../../app/printable.ts';
 
 const commands = () => import('../commands/workspaces.ts');
 
@@ -8,6 +9,10 @@ export function addWorkspaces(program: Command): void {
     .option('--workspace <name>', 'the workspace to use (default: STEMMA_WORKSPACE, or as chosen by "workspaces use")')
     .on('option:workspace', (name: string) => {
       process.env.STEMMA_WORKSPACE = name;
+    })
+    .hook('preAction', () => {
+      const names = program.commands.filter((command) => command !== workspaces).map((command) => command.name());
+      nameWorkspaceInCommands(program.opts().workspace, names);
     });
   const workspaces = program
     .command('workspaces')

@@ -182,7 +182,7 @@ function addExport(program: Command): void {
     .option(...storeOption)
     .addHelpText(
       'after',
-      '\nExamples:\n  stemma export --ids Raft Paxos > papers.bib\n  stemma export --ask "what builds on Paxos" --format gexf --output paxos.gexf\n',
+      '\nExamples:\n  stemma export --ids Raft Paxos --output papers.bib\n  stemma export --ask "what builds on Paxos" --format gexf --output paxos.gexf\n',
     )
     .action(async (options) => (await import('../commands/export.ts')).exportCommand(options));
 }
