@@ -12,6 +12,8 @@ export interface LibraryView {
   /** By id; imported papers have none. */
   versionEvidence(papers: readonly string[]): ReadonlyMap<string, VersionEvidence>;
   readonly keys?: CitationKeys;
+  /** The text with an id in place of a database's reference to a known work. */
+  withReferenceAsId?(text: string): string;
   collections?(): readonly SavedCollection[];
   /** By name or id. */
   collection?(name: string): SavedCollection | undefined;
@@ -51,6 +53,8 @@ export interface Bibliography {
   readonly format: string;
   /** In the order of its text. */
   readonly references: readonly OwnReference[];
+  /** The citation keys of entries that are no records, having no title; by their keys in the list. */
+  readonly untitledKeys: ReadonlyMap<string, string>;
   /** Its text, unchanged but for identifiers put into entries that have none. */
   completed(found: ReadonlyMap<OwnReference, Pick<Identifiers, 'doi' | 'arxiv'>>): string;
 }

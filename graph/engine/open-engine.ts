@@ -77,6 +77,7 @@ export function openEngine({
     cached: <A>(key: object, make: (abandoned: AbortSignal) => Promise<A>) =>
       answers.get(loaded.version, JSON.stringify(key), make, signal) as Promise<A>,
   });
+  const named = (text: string) => library?.withReferenceAsId?.(text) ?? text;
   return {
     store,
     paper: async (id) => {
@@ -88,9 +89,9 @@ export function openEngine({
       (await searchPapers(store, query, limit)).map((paper) => toPaper(paper, paper.counts)),
     neighbours: (id, direction, options) => neighboursOf(store, id, direction, options),
     subgraph: (ids) => subgraphOf(store, ids),
-    subjects: async (text, signal) => findSubjects(await namesOfGraph(signal), text),
-    meanings: async (text) => findMeanings(await namesOfGraph(undefined), text),
-    understand: async (text, options, signal) => understand(text, await namesOfGraph(signal), options),
+    subjects: async (text, signal) => findSubjects(await namesOfGraph(signal), named(text)),
+    meanings: async (text) => findMeanings(await namesOfGraph(undefined), named(text)),
+    understand: async (text, options, signal) => understand(named(text), await namesOfGraph(signal), options),
     onGraph: (need, answer, signal) =>
       holder.consistently(need, (loaded) => answer(loaded, contextOf(loaded, signal)), signal),
     withOpening,

@@ -45,11 +45,16 @@ export async function listedEntries(engine: Engine, list: ListAnswer, own: Bibli
     engine,
     listed.map(({ paper, own: entry }) => [paper, entry?.record]),
   );
-  return listed.map((one, at) => ({
-    ...one,
-    paper:
-      one.own === undefined ? annotated(versions[at]!, one.items[0]!.prose) : asWritten(versions[at]!, one.own, at),
-  }));
+  return listed.flatMap((one, at) => {
+    if (one.own !== undefined) return { ...one, paper: asWritten(versions[at]!, one.own, at) };
+    const paper = annotated(versions[at]!, one.items[0]!.prose);
+    const keys = new Set(one.items.flatMap(({ key }) => own?.untitledKeys.get(key) ?? []).filter(isUsableKey));
+    if (keys.size === 0) return { ...one, paper };
+    return [...keys].map((citationKey, nth) => ({
+      ...one,
+      paper: { ...paper, citationKey, id: nth === 0 ? paper.id : `${paper.id} ${citationKey}` },
+    }));
+  });
 }
 
 function namedBy(items: ListAnswer['items'], stored: ReadonlyMap<string, StoredPaper>): Listed[] {

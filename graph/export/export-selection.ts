@@ -13,6 +13,7 @@ import {
   nextTurn,
   parseIdentifier,
   StemmaError,
+  type StoredPaper,
   understandText,
 } from '../index.ts';
 import { someOf } from './bibtex-report.ts';
@@ -94,7 +95,27 @@ export async function selectedEntries(
   }
   const ids = 'all' in selection ? null : (await selectedPapers(engine, selection, { ...options, isGraph: false })).ids;
   const papers = await (ids === null ? allEntries(engine) : entriesOf(engine, ids, options.signal));
-  return papers.map((paper) => ({ paper, own: undefined, items: [] }));
+  const names = new Map('papers' in selection ? selection.papers.map((name) => [name.toLowerCase(), name]) : []);
+  return papers.flatMap((paper) => underKeys(paper, names)).map((paper) => ({ paper, own: undefined, items: [] }));
+}
+
+/**
+ * A paper that is asked for by a former key is written under that key, and once for each of its keys that is asked for.
+ * @param names as they were given, by their lower case
+ */
+function underKeys(paper: StoredPaper, names: ReadonlyMap<string, string>): StoredPaper[] {
+  const { id, citationKey = '', formerKeys = [] } = paper;
+  const isAsked = (key: string) =>
+    names.get(key.toLowerCase()) === key || (/\d/.test(key) && names.has(key.toLowerCase()));
+  if (!formerKeys.some(isAsked)) return [paper];
+  const keys = [citationKey, ...formerKeys];
+  return keys.filter(isAsked).map((key, at) => ({
+    ...paper,
+    // An export has each id once.
+    id: at === 0 ? id : `${id} ${key}`,
+    citationKey: key,
+    formerKeys: at === 0 ? keys.filter((other) => !isAsked(other)) : [],
+  }));
 }
 
 function warnOfOpenLines(items: ListAnswer['items'], { warn }: SelectOptions): void {

@@ -2,6 +2,7 @@
 import type { LibraryView } from '../../graph/engine/library-view.ts';
 import type { Library } from './library.ts';
 import { ownBibliography } from './lists/own-bibliography.ts';
+import { withReferenceAsId } from './papers/cited-as.ts';
 import { collectionId } from './saved-rows.ts';
 
 export function viewOf(library: Library): LibraryView {
@@ -10,6 +11,7 @@ export function viewOf(library: Library): LibraryView {
     evidenceOf: (list) => new Map(library.lists.entries(list).map(({ key, evidence }) => [key, evidence])),
     versionEvidence: (papers) => library.papers.versionEvidence(papers),
     keys: library.keys,
+    withReferenceAsId: (text) => withReferenceAsId(library, text),
     collections: () => [...library.saved.all('collection').values()],
     collection: (name) => library.saved.get('collection', collectionId(name)),
     bibliography: (id) => {

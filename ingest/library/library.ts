@@ -11,6 +11,7 @@ import { EvidenceRows } from './evidence/evidence-rows.ts';
 import { PendingReferences } from './evidence/pending-references.ts';
 import { FormerIds } from './identity/former-ids.ts';
 import { KeyRows } from './identity/key-rows.ts';
+import { UpgradedKeys } from './identity/upgraded-keys.ts';
 import { ImportRows } from './imports/import-rows.ts';
 import { ListRows } from './lists/list-rows.ts';
 import { PaperEvidence } from './papers/paper-evidence.ts';
@@ -46,6 +47,7 @@ export class Library {
   readonly papers: PaperEvidence;
   readonly imports: ImportRows;
   readonly keys: KeyRows;
+  readonly upgradedKeys: UpgradedKeys;
   readonly formerIds: FormerIds;
   readonly pending: PendingReferences;
   readonly notes: ChangeNotes;
@@ -65,6 +67,7 @@ export class Library {
     this.notes = new ChangeNotes(connection);
     this.imports = new ImportRows(connection);
     this.keys = new KeyRows(connection);
+    this.upgradedKeys = new UpgradedKeys(connection);
     this.formerIds = new FormerIds(connection);
     this.pending = new PendingReferences(connection);
     this.saved = new SavedRows(connection);

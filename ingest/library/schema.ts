@@ -4,6 +4,7 @@
  */
 import type { SchemaPart } from '../../graph/sqlite/migrations.ts';
 import { keepKeysOfLibrary } from './identity/released-keys.ts';
+import { noteExportedKeys } from './identity/upgraded-keys.ts';
 import { indexFormsAgain } from './upgrade/index-forms.ts';
 
 const tables = `
@@ -173,6 +174,17 @@ INSERT INTO stale_forms (form) SELECT f.n FROM source_records AS r CROSS JOIN fo
   ORDER BY f.component;
 `;
 
+/** `compared`: the upgrade is complete, and has replaced the key. */
+const upgradedKeys =
+  'CREATE TABLE upgraded_keys (key TEXT PRIMARY KEY, compared INTEGER NOT NULL DEFAULT 0) WITHOUT ROWID';
+
+/** The next change merges these again: cited works with a DOI among their aliases. */
+const noteUnusedDois = `
+INSERT INTO stale_forms (form) SELECT f.n FROM forms AS f WHERE f.work IN (
+  SELECT work FROM work_aliases WHERE alias GLOB 'doi:*' EXCEPT SELECT work FROM forms WHERE record IS NOT NULL)
+  ORDER BY f.component;
+`;
+
 export const libraryPart: SchemaPart = {
   name: 'library',
   steps: [
@@ -193,6 +205,9 @@ export const libraryPart: SchemaPart = {
     saved,
     keepMatches,
     noteBorrowedIdentifiers,
+    upgradedKeys,
+    noteExportedKeys,
+    noteUnusedDois,
   ],
 };
 

@@ -47,6 +47,8 @@ export async function followIfThere(
   patience?: number,
 ): Promise<Followed> {
   await mergeStale(library, stageProgress('merge', onEvent), patience);
+  if (library.upgradedKeys.isPending())
+    await library.transaction(async ({ upgradedKeys }) => upgradedKeys.compare(), patience);
   try {
     const onProgress = (done: number, total: number) => onEvent({ type: 'stage', stage: 'store', done, total });
     const follow = () => followLibrary(library, graph, onProgress);
@@ -86,8 +88,15 @@ export async function followLibrary(
   }
   const run = new Following(library, graph, onProgress);
   const changes = origin === null || isOther ? null : library.notes.since(origin.change);
-  if (changes === null) await run.fill();
-  else await run.follow(changes);
+  try {
+    await (changes === null ? run.fill() : run.follow(changes));
+  } catch (error) {
+    // Another process has written to the library meanwhile, so a citation may name a paper that this run did not see.
+    const isOvertaken =
+      isStemmaError(error) && error.code === 'bad-input' && library.notes.state().change !== now.change;
+    if (!isOvertaken) throw error;
+    return followLibrary(library, graph, onProgress);
+  }
   // What was noted meanwhile stays for the next time.
   if (isOther || origin?.change !== now.change) await graph.apply({ origin: now });
   await library.transaction(async ({ notes }) => notes.forget(now.change));

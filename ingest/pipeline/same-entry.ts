@@ -14,10 +14,15 @@ export function entryFinder(file: readonly BibtexEntry[]) {
   // An entry whose key was taken got "-2".
   const byKey = groupBy(entries, ({ label }) => withoutSuffix(label));
   return (entry: BibtexEntry, formerKeys: readonly string[]): string | undefined => {
+    // A key that is the paper's id names nothing else.
+    if (entry.label.startsWith('title:') && byKey.has(entry.label)) return entry.label;
     const own = partsOf(entry);
     const keyed = [entry.label, ...formerKeys].flatMap((key) => byKey.get(withoutSuffix(key)) ?? []);
     const equal = own.title + own.page + own.doi === '' ? [] : (byParts.get(JSON.stringify(own)) ?? []);
-    return (keyed.find((other) => mayBeSame(own, other.parts)) ?? equal[0])?.label;
+    const isSame = (other: (typeof entries)[number]) =>
+      mayBeSame(own, other.parts) ||
+      isEarlierExport(own, other.parts, withoutSuffix(other.label) !== withoutSuffix(entry.label));
+    return (keyed.find(isSame) ?? equal[0])?.label;
   };
 }
 
@@ -32,6 +37,26 @@ function mayBeSame(a: Parts, b: Parts): boolean {
     a[part] !== b[part] && (part !== 'venue' || !isLocated.every((one) => shared.includes(one)));
   if (shared.some(differs)) return false;
   return a.title === b.title || shared.some((part) => part !== 'author' && part !== 'year');
+}
+
+/**
+ * Earlier releases wrote a database's reference with its source as printed, also for a book, and without the numbers in it.
+ * Their entry has no title, or the whole reference as its title.
+ * @param isMerged the entry has a former key of the paper, so it may describe another edition or a misprint
+ */
+function isEarlierExport(own: Parts, other: Parts, isMerged: boolean): boolean {
+  if (own.doi !== '' && own.doi === other.doi) return true;
+  const isUntitled = other.title === '' || (other.venue !== '' && other.title.includes(other.venue));
+  if (!isUntitled || other.link !== own.link) return false;
+  const isAlike = (a: string, b: string) => a.includes(b.slice(0, 3)) || b.includes(a.slice(0, 3));
+  if (!isAlike(own.author, other.author)) return false;
+  const differs = (part: keyof Parts) => own[part] !== '' && other[part] !== '' && own[part] !== other[part];
+  if (isMerged) return true;
+  const source = (text: string) => text.replace(/\d/g, '');
+  return (
+    !(['year', 'volume', 'page', 'doi'] as const).some(differs) &&
+    isAlike(source(own.title + own.venue), source(other.venue))
+  );
 }
 
 function partsOf({ fields }: BibtexEntry): Parts {

@@ -60,6 +60,19 @@ export function hasIsbn(doi: string): boolean {
   return isbn.test(doi) || /^10\.1007\/b\d+$/.test(doi);
 }
 
+/** An ISBN of either length, or a form that publishers keep for whole books. */
+export function isOfBookPublisher(doi: string): boolean {
+  return hasIsbn(doi) || /^10\.(?:1002|1007|1093)\/\d(?:-?\d){8}-?[\dx]$|^10\.1201\/b\d+$|\.001\.0001$/.test(doi);
+}
+
+/** JSTOR, Choice and the journals of the large publishers; then any DOI with an ISSN, or with volume, issue and page. */
+const ofJournal =
+  /^10\.(?:2307\/\d|5860\/choice|(?:1021|1038|1039|1057|1080|1086|1097|1111|1126|1177|1198|1300)\/|1002\/[a-z(]|1007\/(?:bf|s)\d|101[67]\/[js])|\/s?\d{4}-\d{3}[\dx]\b|[a-z][./](?:\d{4}\.)?\d{1,3}[./]\d{1,2}[./]\w+$/;
+
+export function mayBeOfReview(doi: string): boolean {
+  return ofJournal.test(doi);
+}
+
 /** The names of journals are abbreviated word by word; titles keep most of their words. A DOI or a page asks for more of them. */
 function readsLikeTitle(name: string, isStrict: boolean): boolean {
   if (/^\d/.test(name) || (!mayBeCut(name) && name.length < maxLength && / (?:[jbq]|sci|res|stud)$/.test(name)))

@@ -8,18 +8,20 @@ import type { Form } from './forms.ts';
 import { asBookTitle, asReference, isIndexEntry, isShortened } from './index-entry.ts';
 import { isBook } from './join-places.ts';
 import { chooseId, ownedOnly, unite } from './paper-id.ts';
-import { hasIsbn } from './source-kind.ts';
+import { isOfBookPublisher, mayBeOfReview } from './source-kind.ts';
 
 export function stubPaper(all: readonly Form[], preferred: Form, isOwned: (key: string) => boolean): StoredPaper {
   const year = usualYear(all);
   const isOfBook = isBook(all);
   // Identifiers of a book's other editions are only aliases.
   const forms = isOfBook ? all.filter(({ comparable }) => (comparable.year ?? year) === year) : all;
-  // Web of Science gives many a book the DOI of a review of it.
-  const isDoubtful = (form: Form) => isOfBook && isIndexEntry(form) && !hasIsbn(form.identifiers.doi ?? '');
+  const isDoubtful = (form: Form) => isOfBook && isIndexEntry(form) && !isOwnDoi(form.identifiers.doi ?? '', forms);
+  // A book's references may print the DOIs of several editions.
+  const usualDoi =
+    isOfBook && mostFrequent(forms.map(({ identifiers, strings }) => [identifiers.doi ?? null, strings]));
   const identified = forms.map((form) => ({
     identifiers: isDoubtful(form) ? {} : ownedOnly(form.identifiers, isOwned),
-    isPublished: false,
+    isPublished: usualDoi === form.identifiers.doi,
   }));
   const print = isOfBook ? {} : fullestPrint(preferred, forms);
   const printedVenue = isOfBook ? null : mostFrequent(venuesOf(forms));
@@ -48,6 +50,13 @@ export function stubPaper(all: readonly Form[], preferred: Form, isOwned: (key: 
   const usual = mostFrequent(sources) ?? paper.title;
   const source = mostFrequent(sources.filter(([name]) => !isShortened(name) && name.length >= usual.length)) ?? usual;
   return Object.assign(paper, asBookTitle(source));
+}
+
+/** Web of Science gives many a book the DOI of a review of it, or in a few references that of an unrelated work. */
+function isOwnDoi(doi: string, forms: readonly Form[]): boolean {
+  if (isOfBookPublisher(doi)) return true;
+  const lead = forms.reduce((sum, { identifiers, strings }) => sum + (identifiers.doi === doi ? strings : -strings), 0);
+  return doi !== '' && lead >= 0 && !mayBeOfReview(doi);
 }
 
 function printedTitle({ prints }: Form): string {

@@ -26,7 +26,15 @@ async function expectMigrated({ open, stemma, ids }) {
     ['Holm 2004, Oikos 106', 'Oikos'],
   ]);
   expect([ids.length, (await graph.resolve(ids)).size, (await graph.stats()).citations]).toEqual([6, 6, 4]);
-  expect(await stemma('doctor')).toMatchObject({ status: 0, stdout: 'Nothing is wrong.\n' });
+  const { status, stdout } = await stemma('doctor');
+  expect([status, stdout.split('\n').filter((line) => !line.startsWith(' '))]).toEqual([
+    0,
+    [
+      'note    An upgrade replaced citation keys: berg2002 is now berg1982, holm2004a is now holm2004.',
+      'Nothing is wrong.',
+      '',
+    ],
+  ]);
 }
 
 it('a home of release 58e9e3c gets its cited works merged and shown as references, and keeps their ids', async () => {

@@ -22,6 +22,9 @@ export function ownBibliography(list: ReadingList): Bibliography | null {
   return {
     format: isZotero ? 'zotero' : format,
     references,
+    untitledKeys: new Map(
+      items.flatMap(({ key, mentions: [one] }) => (one?.citationKey && !one.record ? [[key, one.citationKey]] : [])),
+    ),
     completed: (found) => completeBibliography(text, format, found),
   };
 }

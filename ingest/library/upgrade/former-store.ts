@@ -5,6 +5,7 @@ import { bodies, chunks, parsedBodies } from '../../../graph/sqlite/documents.ts
 import { parseDecisions } from '../decisions/decisions.ts';
 import { checkDecided } from '../decisions/decisions-check.ts';
 import { keepReleasedKeys } from '../identity/released-keys.ts';
+import { noteExportedKeys } from '../identity/upgraded-keys.ts';
 import { type Job, Library } from '../library.ts';
 import { addFormerLists, type FormerList, writeFormerEntries } from './former-lists.ts';
 
@@ -18,6 +19,7 @@ export function readFormerStore(former: Connection, target: Connection): void {
   const lists = addFormerLists(former, library);
   const listed = lists.flatMap(({ entries }) => entries.flatMap(({ papers }) => papers));
   keepReleasedKeys(target, formerPapers(former), new Set(listed));
+  target.exec(noteExportedKeys);
   readEvidence(library, former, imports, lists);
   for (const name of imports) readReadyGraph(library, former, name);
   keepFormerIds(library, former, lists);

@@ -30,6 +30,7 @@ export async function examine(
     ...file,
     ...(await checkGraph({ library, ...graph }, mend)),
     ...(await checkDecisions(library, home)),
+    ...(await replacedKeys(library, mend)),
     ...unfinishedIngests(library),
     ...unfinishedImports(library),
     ...orphans(library),
@@ -51,6 +52,15 @@ function checkFile(library: Library, mend: boolean): Finding[] {
   const advice =
     'stemma restore FILE replaces a damaged library with a backup. Without one, set STEMMA_HOME to a new folder and ingest the lists again.';
   return [{ state: 'open', found, advice }];
+}
+
+/** Names all of them, because a manuscript may cite any. */
+async function replacedKeys(library: Library, mend: boolean): Promise<Finding[]> {
+  const changes = library.upgradedKeys.changed().map(({ from, to }) => `${from} is now ${to}`);
+  if (changes.length === 0) return [];
+  if (mend) await library.transaction(async ({ upgradedKeys }) => upgradedKeys.forget());
+  const advice = `stemma export --ids still writes an entry under its former key.${mend ? '' : ' stemma doctor --mend removes this note.'}`;
+  return [{ state: 'note', found: `An upgrade replaced citation keys: ${changes.join(', ')}.`, advice }];
 }
 
 function unfinishedIngests(library: Library): Finding[] {

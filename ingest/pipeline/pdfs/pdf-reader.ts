@@ -15,7 +15,7 @@ export interface ReaderOptions extends WorkerOptions {
 }
 
 /** Increase it when the reader or the citation grammar improves: cached results are then read again. */
-export const readerVersion = 3;
+export const readerVersion = 4;
 
 /** Faults that say nothing about the file's content. */
 export function isTransient(fault: PdfFault): boolean {
