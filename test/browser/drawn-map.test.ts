@@ -1,6 +1,7 @@
 /** The drawn page, asked where everything is: a stemma whose names cannot be read is none. */
+import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, open, paxos, picture, raft, test } from './support.ts';
+import { expect, open, paxos, picture, raft, saved, test } from './support.ts';
 
 interface Box {
   readonly id: string;
@@ -189,4 +190,23 @@ test('years run from left to right', async ({ page, request }) => {
   expect(placed.length).toBeGreaterThan(40);
   const inOrder = [...placed].sort((a, b) => a.x - b.x).map(({ year }) => year);
   expect(inOrder).toEqual([...inOrder].sort((a, b) => a - b));
+});
+
+test('landmarks are one click away, meet nothing, and grow in number on zooming in', async ({ page }) => {
+  await open(page, '/');
+  const toggle = (name: string) => page.locator('.legend').getByRole('button', { name, exact: true }).click();
+  const labelCount = async () => (await drawn(page)).labels.length;
+  await toggle('Landmarks');
+  await expect.poll(labelCount).toBeLessThan(50);
+  const seen = await drawn(page);
+  expect(seen.labels.map(({ id }) => id)).toContain(paxos);
+  expect(collisions(seen)).toEqual([]);
+  expect(readFileSync(await saved(page, 'SVG'), 'utf8')).toContain('>The Part-Time Parliament<');
+  const atFirst = new Set(seen.labels.map(({ id }) => id));
+  for (let step = 0; step < 4; step++) await toggle('Zoom in');
+  await expect
+    .poll(async () => (await drawn(page)).labels.filter(({ id }) => !atFirst.has(id)).length)
+    .toBeGreaterThan(5);
+  await toggle('All names');
+  await expect.poll(labelCount).toBeGreaterThan(150);
 });

@@ -56,7 +56,7 @@ test('one page holds the field of 300 papers in under 1 MB, and works from disk 
   await page.getByLabel('Select for BibTeX').check();
   const [bibtex] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('button', { name: 'BibTeX', exact: true }).click(),
+    page.getByRole('button', { name: 'Download BibTeX', exact: true }).click(),
   ]);
   const text = readFileSync(await bibtex.path(), 'utf8');
   expect(text).toMatch(/^@article\{lamport1998/);

@@ -49,9 +49,9 @@ const shareOfMarks = 0.85;
 /** Where no paper is cited more, marks are smaller than they could be: five citations are no fame. */
 const leastOfLargest = 25;
 
-interface FieldLane {
+interface FieldLane<T = FieldPaper> {
   readonly cluster: number | null;
-  readonly papers: readonly FieldPaper[];
+  readonly papers: readonly T[];
 }
 
 interface GridLane extends FieldLane {
@@ -109,8 +109,8 @@ export function fieldLayout(papers: readonly FieldPaper[], links: readonly Field
 }
 
 /** Clusters by number, papers of none last; in each the most cited first. */
-function lanesOf(papers: readonly FieldPaper[]): FieldLane[] {
-  const byCluster = new Map<number | null, FieldPaper[]>();
+export function lanesOf<T extends FieldPaper>(papers: readonly T[]): FieldLane<T>[] {
+  const byCluster = new Map<number | null, T[]>();
   for (const paper of papers) {
     if (paper.year === null) continue;
     const lane = byCluster.get(paper.cluster);

@@ -29,6 +29,7 @@ export function linePath(line: PlacedLine, places: ReadonlyMap<string, PlacedNod
   const ends = endsOf(line, places);
   if (ends === null) return null;
   if (line.kind === 'branch') return roundedPath(branchPoints(...ends), cornerRadius);
+  if (line.kind === 'arc') return arcPath(...ends);
   return line.kind === 'link' ? linkPath(...ends) : straightPath(...ends, line.kind === 'arrow');
 }
 
@@ -51,6 +52,13 @@ export function branchPoints(from: Point, to: Point): readonly Point[] {
 export function endsOf(line: PlacedLine, places: ReadonlyMap<string, PlacedNode>): [PlacedNode, PlacedNode] | null {
   const [from, to] = [places.get(parentOf(line)), places.get(childOf(line))];
   return from === undefined || to === undefined ? null : [from, to];
+}
+
+/** Longer arcs sag further, so that one passes under the marks between its ends. */
+function arcPath(from: Point, to: Point): string {
+  const across = to.x - from.x;
+  const low = from.y + Math.min(10, Math.abs(across) / 16);
+  return `M${from.x} ${from.y}C${from.x + across / 8} ${low} ${to.x - across / 8} ${low} ${to.x} ${to.y}`;
 }
 
 function linkPath(from: Point, to: Point): string {

@@ -1,7 +1,9 @@
 /**
  * A study plan as a family tree: one paper a row, in reading order, years from left to right, each paper with a line from the one
  * it comes from. Stages are bands. Papers that the plan rests on and leaves out stand above their first heir.
+ * A text begins right of the branches that would cross it, and lines of years pause behind texts.
  */
+import type { Box } from './free-places.ts';
 import { planColumns } from './plan-columns.ts';
 import { roundedPath } from './rounded-path.ts';
 import { cutText, type Measure, wrapText } from './wrap-text.ts';
@@ -40,19 +42,27 @@ export interface PlacedPaper {
   readonly name: string;
   readonly note: readonly string[];
   readonly textX: number;
+  /** A dotted path to a text that stands away from its mark; empty for none. */
+  readonly leader: string;
 }
 
 export interface PlanScene {
   readonly papers: readonly PlacedPaper[];
   readonly branches: readonly { readonly id: string; readonly path: string }[];
-  readonly bands: readonly { readonly title: string; readonly top: number; readonly bottom: number }[];
-  readonly years: readonly { readonly year: number; readonly x: number }[];
+  readonly bands: readonly {
+    readonly title: string;
+    readonly textX: number;
+    readonly top: number;
+    readonly bottom: number;
+  }[];
+  readonly years: readonly { readonly year: number; readonly x: number; readonly path: string }[];
   readonly width: number;
   readonly height: number;
 }
 
 export const noteLine = 16;
 const textGap = 10;
+const titleX = 52;
 
 interface Sizes {
   readonly axis: number;
@@ -87,34 +97,68 @@ export function planLayout({ stages, basis }: PlanInput, size: PlanSize): PlanSc
   const textWidth = ({ name, note }: PlanPaper): number =>
     Math.max(size.measureName(name), noteLines === 0 ? 0 : size.measureNote(note) / noteLines + (noteLines - 1) * 24);
   const widest = columns.map(({ ids }) => Math.max(...ids.map((id) => textWidth(byId.get(id)!))));
-  const columnX = spread(widest, size.width, sizes);
-  const xOf = new Map(columns.flatMap(({ ids }, at) => ids.map((id) => [id, columnX[at]!] as const)));
+  const columnOf = new Map(columns.flatMap(({ ids }, at) => ids.map((id) => [id, at] as const)));
+  const spans = rows.flatMap(({ parent }, heir) => {
+    const origin = rows.findIndex(({ id }) => id === parent);
+    return origin < 0
+      ? []
+      : { column: columnOf.get(parent!)!, from: Math.min(origin, heir), to: Math.max(origin, heir) };
+  });
+  /** The columns in which a branch passes a row, or the gap before it at `row - 0.5`. */
+  const passing = (row: number) => spans.filter(({ from, to }) => from < row && row < to).map(({ column }) => column);
+  const isCrossed = rows.some(({ id }, at) => passing(at).some((column) => column > columnOf.get(id)!));
+  // Texts that have to stand behind a branch need the columns close together.
+  const greatestStep = isCrossed ? Math.min(steps[2], size.width / 2 / columns.length) : sizes.greatestStep;
+  const columnX = spread(widest, size.width, { ...sizes, greatestStep });
+  const clearOfBranches = (row: number, x: number, width: number): number =>
+    passing(row)
+      .map((column) => columnX[column]!)
+      .sort((a, b) => a - b)
+      .reduce((left, line) => (line > left - textGap && line < left + width + textGap ? line + textGap : left), x);
+  const texts: Box[] = [];
   const papers: PlacedPaper[] = [];
-  const bands: { title: string; top: number; bottom: number }[] = [];
+  const bands: PlanScene['bands'][number][] = [];
   let y = sizes.axis;
   stages.forEach(({ title }, stage) => {
     const top = y;
+    const titleWidth = size.measureName(title);
+    const left = clearOfBranches(rows.findIndex((row) => row.stage === stage) - 0.5, titleX, titleWidth);
     y += sizes.title;
+    texts.push({ left, right: left + titleWidth, top, bottom: y });
     for (const row of rows.filter((each) => each.stage === stage)) {
       const radius = isBasis.has(row.id) ? sizes.basisRadius : sizes.radius;
-      const x = xOf.get(row.id)!;
-      const textX = x + sizes.radius + textGap;
+      const x = columnX[columnOf.get(row.id)!]!;
+      const beside = x + sizes.radius + textGap;
+      const textX = clearOfBranches(
+        rows.indexOf(row),
+        beside,
+        Math.max(size.measureName(row.name), size.measureNote(row.note)),
+      );
       const textRoom = Math.max(24, size.width - 6 - textX);
       const note = noteLines === 0 ? [] : wrapText(row.note, textRoom, size.measureNote, noteLines);
       const middle = y + (rowHeight - note.length * noteLine) / 2;
       papers.push({
         ...{ id: row.id, x, y: middle, radius, textX, note },
         name: cutText(row.name, textRoom, size.measureName),
+        leader: textX - beside > textGap ? `M${x + radius + 4} ${middle}H${textX - 4}` : '',
       });
+      const right = textX + Math.max(size.measureName(row.name), ...note.map(size.measureNote));
+      texts.push({ left: textX, right, top: y, bottom: y + rowHeight });
       y += rowHeight;
     }
-    bands.push({ title, top, bottom: y });
+    bands.push({ title, textX: left, top, bottom: y });
   });
+  const yearLine = (x: number): string => {
+    const behind = texts.filter(({ left, right }) => left - 4 < x && x < right + 4);
+    return `M${x} ${sizes.axis - 4}${behind.map(({ top, bottom }) => `V${top}M${x} ${bottom}`).join('')}V${y}`;
+  };
   return {
     papers,
     branches: branchesOf(rows, papers),
     bands,
-    years: columns.flatMap(({ year }, at) => (year === null ? [] : [{ year, x: columnX[at]! }])),
+    years: columns.flatMap(({ year }, at) =>
+      year === null ? [] : [{ year, x: columnX[at]!, path: yearLine(columnX[at]!) }],
+    ),
     width: size.width,
     height: y,
   };
@@ -147,7 +191,7 @@ function spread(widest: readonly number[], width: number, { margin, radius, grea
     latest.forEach((most) => {
       const before = places.at(-1);
       if (before === undefined) places.push(first);
-      else places.push(Math.max(before + step, Math.min(most, before + greatestStep)));
+      else places.push(Math.min(before + greatestStep, Math.max(before + step, most)));
     });
     // Where text cannot have its room, the marks still stay on the stage.
     const excess = Math.max(1, places.at(-1)! / (width - 90));

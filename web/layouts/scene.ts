@@ -14,9 +14,9 @@ export interface PlacedLine {
   readonly cited: string;
   /**
    * `branch`: of the tree, down from the parent and along the level of the child; `link`: a curve between two papers;
-   * `edge`: a straight line; `arrow`: one that points at the cited paper.
+   * `arc`: one that sags between two of one row; `edge`: a straight line; `arrow`: one that points at the cited paper.
    */
-  readonly kind: 'branch' | 'link' | 'edge' | 'arrow';
+  readonly kind: 'branch' | 'link' | 'arc' | 'edge' | 'arrow';
   /** For a branch: the paper from which the other hangs. */
   readonly parent: string | null;
 }
@@ -33,6 +33,8 @@ export interface Lane {
   readonly bottom: number;
   /** Of a theme: its papers that are not drawn. */
   readonly hidden?: number;
+  /** In a map of landmarks: where flags may stand. */
+  readonly flagRoom?: { readonly top: number; readonly bottom: number };
 }
 
 export interface Scene {
@@ -43,6 +45,8 @@ export interface Scene {
   readonly lanes: readonly Lane[];
   /** Papers that have no place on the axis of years. */
   readonly undated: readonly string[];
+  /** Only in a map of landmarks. Its dots have `auto` as their `labelSide`. */
+  readonly flags?: { readonly titleLines: number; readonly gutter: number };
   /** Everything lies between 0 and these. */
   readonly width: number;
   readonly height: number;

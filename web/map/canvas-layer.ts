@@ -1,5 +1,5 @@
 /** The canvases under and over Cytoscape's own. */
-import type { Viewport } from './labels-layer.ts';
+import type { Viewport } from './shapes.ts';
 
 export function layer(host: HTMLElement, name: string): HTMLCanvasElement {
   const canvas = document.createElement('canvas');

@@ -8,6 +8,7 @@ export function elementsOf({ kind, scene, looks, highlighted }: MapModel): Eleme
     const look = looks.get(id);
     const classes = [
       look?.isStub ? 'stub' : '',
+      look?.isDot ? 'dot' : '',
       look?.isSystem ? 'system' : '',
       highlighted === null || highlighted.has(id) ? '' : 'dim',
     ].filter((name) => name !== '');

@@ -2,7 +2,8 @@
 import { branchPoints, childOf, endsOf } from '../layouts/line-path.ts';
 import type { Point } from '../layouts/rounded-path.ts';
 import type { PlacedLine, PlacedNode } from '../layouts/scene.ts';
-import type { DrawnLabel, Viewport } from './labels-layer.ts';
+import type { DrawnLabel } from './labels-layer.ts';
+import type { Viewport } from './shapes.ts';
 
 export interface Hit {
   readonly id: string;

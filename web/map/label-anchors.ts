@@ -4,7 +4,10 @@ import { placeLabels } from '../layouts/label-places.ts';
 import { isThemed, isTree } from '../layouts/scene.ts';
 import { labelOffset } from '../layouts/stemma-layout.ts';
 import { minTitleRoom, roomInMap } from '../layouts/title-room.ts';
+import type { MapColors } from './colors.ts';
+import { flagAnchors } from './flag-anchors.ts';
 import type { MapModel } from './map-model.ts';
+import type { MeasureText, Run } from './shapes.ts';
 
 export const fieldFontSize = 11;
 /** Of the names of lanes: see `ground-layers.ts`. */
@@ -24,25 +27,27 @@ export interface LabelAnchor {
   readonly side: 'left' | 'right';
   /** As much of the title as fits at this zoom. */
   readonly note?: string;
+  /** On a pole at `x`, which ends at `foot`, with the lines of its title under the name. */
+  readonly flag?: { readonly x: number; readonly foot: number; readonly title: readonly string[] };
 }
 
-export interface LabelPiece {
-  readonly text: string;
-  readonly color: 'text' | 'muted' | 'accent';
-  readonly isBold: boolean;
-}
-
-/** Returns the parts of a label from left to right: the name next to the mark, the title away from it, "12 more" last. */
-export function labelPieces(model: MapModel, { id, side, note }: LabelAnchor, isBold: boolean): LabelPiece[] {
+/** Returns the lines of a label, each from left to right: the name next to the mark, the title away from it, "12 more" last. */
+export function labelRuns(
+  model: MapModel,
+  { id, side, note, flag }: LabelAnchor,
+  isBold: boolean,
+  colors: MapColors,
+): Run[][] {
   const look = model.looks.get(id)!;
-  const name = { text: look.label, color: 'text', isBold: isBold || look.isRoot || isThemed(model) } as const;
-  const title = { text: note ?? look.note, color: 'muted', isBold: false } as const;
-  return [
+  const name = { text: look.label, fill: colors.text, isBold: isBold || look.isRoot || isThemed(model) };
+  if (flag !== undefined)
+    return [[{ ...name, isBold: true }], ...flag.title.map((text) => [{ text, fill: colors.muted }])];
+  const title = { text: note ?? look.note, fill: colors.muted };
+  const runs = [
     ...(side === 'left' && !look.beginsTitle ? [title, name] : [name, title]),
-    { text: look.suffix, color: 'accent', isBold: false } as const,
-  ]
-    .filter(({ text }) => text !== '')
-    .map((piece, at) => (at === 0 ? piece : { ...piece, text: ` ${piece.text}` }));
+    { text: look.suffix, fill: colors.accent },
+  ];
+  return [runs.filter(({ text }) => text !== '').map((run, at) => (at === 0 ? run : { ...run, text: ` ${run.text}` }))];
 }
 
 function fieldPlaces(
@@ -94,6 +99,9 @@ function treePlaces({ scene }: MapModel, zoom: number): LabelAnchor[] {
 }
 
 /** Where the labels of a picture are, with nothing pointed at or selected. */
-export function labelAnchors(model: MapModel, measure: (text: string) => number, zoom = 1): readonly LabelAnchor[] {
-  return isTree(model.kind) ? treePlaces(model, zoom) : fieldPlaces(model, zoom, measure);
+export function labelAnchors(model: MapModel, measure: MeasureText, zoom: number): readonly LabelAnchor[] {
+  if (model.scene.flags !== undefined) return flagAnchors(model, measure, fieldFontSize, zoom);
+  return isTree(model.kind)
+    ? treePlaces(model, zoom)
+    : fieldPlaces(model, zoom, (text) => measure(text, fieldFontSize));
 }

@@ -1,233 +1,136 @@
 /**
- * Draws the labels over Cytoscape's canvas: its own labels know nothing of each other. Where each goes is decided once for
- * a zoom level (`layouts/label-places.ts`), so that labels stay where they are while the map is moved.
+ * The labels over Cytoscape's canvas: its own labels know nothing of each other. Where each goes is decided once for
+ * a zoom level (`label-anchors.ts`), so that labels stay where they are while the map is moved.
  */
+import type { Box } from '../layouts/free-places.ts';
+import { flagLine } from '../layouts/landmark-layout.ts';
 import { isThemed, isTree } from '../layouts/scene.ts';
-import type { MapColors } from './colors.ts';
-import {
-  fieldFontSize,
-  type LabelAnchor,
-  type LabelPiece,
-  labelAnchors,
-  labelPieces,
-  widthOfLetter,
-} from './label-anchors.ts';
+import { colorOfSlot, type MapColors } from './colors.ts';
+import { fieldFontSize, type LabelAnchor, labelAnchors, labelRuns, widthOfLetter } from './label-anchors.ts';
 import type { MapMarks, MapModel } from './map-model.ts';
+import type { MeasureText, Shape, Viewport } from './shapes.ts';
 
-export interface Viewport {
-  readonly zoom: number;
-  readonly panX: number;
-  readonly panY: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-/** In pixels of the screen. `suffixLeft`: where "12 more" begins, for those who click on it. */
-export interface DrawnLabel {
+/** In pixels of the screen. */
+export interface DrawnLabel extends Box {
   readonly id: string;
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
+  /** Where "12 more" begins and ends, for those who click on it. */
   readonly suffixLeft: number;
   readonly suffixRight: number;
+  readonly shapes: readonly Shape[];
 }
 
 export const treeFontSize = 12;
-export const fontFamily =
-  'system-ui, -apple-system, "Segoe UI", "Noto Sans", Roboto, "Helvetica Neue", Arial, sans-serif';
 const smallestFont = 6;
 
-export function fontOf(size: number, isBold = false): string {
-  return `${isBold ? '600 ' : ''}${size}px ${fontFamily}`;
-}
-
-let measuring: CanvasRenderingContext2D | null = null;
-
-export function measureIn(font: string): (text: string) => number {
-  measuring ??= document.createElement('canvas').getContext('2d');
-  const context = measuring!;
-  context.font = font;
-  return (text) => context.measureText(text).width;
-}
-
-/** Labels at their places relative to the origin of the model, in pixels of the screen at one zoom level. */
-interface Placement {
-  readonly key: string;
-  readonly labels: readonly LabelAnchor[];
-}
-
-/** A label with its place on the stage and what is written there. */
-interface Label extends DrawnLabel {
-  readonly side: LabelAnchor['side'];
-  /** Not among the highlighted papers, or not linked with the active one. */
-  readonly isDim: boolean;
-  readonly pieces: readonly (LabelPiece & { readonly font: string; readonly width: number })[];
-}
-
-/** What the labels of papers that stand out look like over all others. */
-export interface LabelsOver {
-  readonly labels: readonly Label[];
-  /** Ordinary labels that would show through or be cut. */
-  readonly covered: readonly Label[];
-}
-
 export class LabelsLayer {
-  #placement: Placement = { key: '', labels: [] };
-  #ordinary: readonly Label[] = [];
-  readonly #widths = new Map<string, number>();
+  readonly #model: MapModel;
+  readonly #colors: MapColors;
+  readonly #measure: MeasureText;
+  #placed: { readonly zoom: number; readonly anchors: readonly LabelAnchor[] } = { zoom: 0, anchors: [] };
+  #ordinary: readonly DrawnLabel[] = [];
   /** Labels that can be read, those that stand out first. */
   drawn: readonly DrawnLabel[] = [];
 
-  /**
-   * Draws all labels as if no paper stood out. Only a new model or view changes them.
-   * @param lines cleared under each label, because the label's own background fades with it
-   */
-  drawOrdinary(
-    context: CanvasRenderingContext2D,
-    lines: CanvasRenderingContext2D,
-    model: MapModel,
-    viewport: Viewport,
-    colors: MapColors,
-  ): void {
-    const size = fontSizeOf(model, viewport);
-    const isReadable = size >= smallestFont;
-    this.#placement = isReadable ? this.#placementFor(context, model, viewport.zoom, size) : { key: '', labels: [] };
-    this.#ordinary = this.#placement.labels.flatMap(
-      (anchor) => this.#labelAt(context, model, anchor, viewport, { isBold: false, isDim: false }) ?? [],
-    );
-    for (const { left, right, top, bottom } of this.#ordinary) lines.clearRect(left, top, right - left, bottom - top);
-    drawLabels(context, this.#ordinary, model, colors);
+  constructor(model: MapModel, colors: MapColors, measure: MeasureText) {
+    this.#model = model;
+    this.#colors = colors;
+    this.#measure = measure;
   }
 
-  /** Places the labels of papers that stand out. Those that have none get one; no other label moves. */
-  placeOver(
-    context: CanvasRenderingContext2D,
-    model: MapModel,
-    marks: MapMarks,
-    near: ReadonlySet<string> | null,
-    viewport: Viewport,
-  ): LabelsOver {
-    const place = (anchor: LabelAnchor) => {
-      const { id } = anchor;
-      const isBold = id === marks.cursor || id === marks.focus;
-      const isDim = near !== null && !near.has(id);
-      return this.#labelAt(context, model, anchor, viewport, { isBold, isDim }) ?? [];
-    };
-    const added: Label[] = [];
-    for (const label of isTree(model.kind) ? [] : missing(model, marks, this.#placement, viewport).flatMap(place)) {
+  /** Returns all labels as if no paper stood out. Only a new view changes them. */
+  ordinary(view: Viewport): readonly DrawnLabel[] {
+    const { zoom } = view;
+    if (this.#placed.zoom !== zoom) {
+      const isReadable = this.#fontSize(view) >= smallestFont;
+      this.#placed = { zoom, anchors: isReadable ? labelAnchors(this.#model, this.#measure, zoom) : [] };
+    }
+    this.#ordinary = this.#placed.anchors.flatMap((anchor) => this.#labelAt(anchor, view) ?? []);
+    return this.#ordinary;
+  }
+
+  /**
+   * Places the labels of papers that stand out. Those that have none get one; no other label moves.
+   * @returns `covers` hide the ordinary labels that would show through these, or be cut
+   */
+  over(marks: MapMarks, near: ReadonlySet<string> | null, view: Viewport): { labels: Shape[]; covers: Shape[] } {
+    const { anchors } = this.#placed;
+    const isActive = (id: string) => id === marks.cursor || id === marks.focus;
+    const place = (anchor: LabelAnchor) =>
+      this.#labelAt(anchor, view, isActive(anchor.id), near !== null && !near.has(anchor.id)) ?? [];
+    const added: DrawnLabel[] = [];
+    for (const label of isTree(this.#model.kind) ? [] : missing(this.#model, marks, anchors, view).flatMap(place)) {
       if (!added.some((each) => meets(each, label))) added.push(label);
     }
-    const own = this.#placement.labels
-      .filter(({ id }) => id === marks.cursor || id === marks.focus || near?.has(id) === true)
+    const own = anchors
+      .filter(({ id }) => isActive(id) || near?.has(id) === true)
       .flatMap(place)
       .filter((label) => !added.some((each) => meets(each, label)));
     const labels = [...added, ...own];
     const covered = new Set(this.#ordinary.filter((label) => labels.some((each) => meets(each, label))));
     this.drawn = [...labels, ...this.#ordinary.filter((label) => !covered.has(label))];
-    return { labels, covered: [...covered] };
-  }
-
-  /** Null: outside the stage. */
-  #labelAt(
-    context: CanvasRenderingContext2D,
-    model: MapModel,
-    place: LabelAnchor,
-    viewport: Viewport,
-    { isBold, isDim }: { readonly isBold: boolean; readonly isDim: boolean },
-  ): Label | null {
-    const { id, x, y, side } = place;
-    const anchor = x + viewport.panX;
-    const middle = y + viewport.panY;
-    if (middle < -20 || middle > viewport.height + 20 || anchor > viewport.width + 900 || anchor < -900) return null;
-    const size = fontSizeOf(model, viewport);
-    const pieces = labelPieces(model, place, isBold).map((piece) => {
-      const font = fontOf(size, piece.isBold);
-      return { ...piece, font, width: this.#widthOf(context, piece.text, font) };
-    });
-    const width = pieces.reduce((sum, piece) => sum + piece.width, 0);
-    const left = side === 'left' ? anchor - width : anchor;
-    const half = size * 0.62;
-    const suffixLeft = left + width - (pieces.find(({ color }) => color === 'accent')?.width ?? 0);
     return {
-      ...{ id, pieces, left, right: left + width, top: middle - half, bottom: middle + half },
-      ...{ suffixLeft, suffixRight: left + width, side },
-      isDim: isDim || (model.highlighted !== null && !model.highlighted.has(id)),
+      labels: labels.flatMap(({ shapes }) => shapes),
+      covers: [...covered].map((label) => ({ ...rectOf(label), fill: this.#colors.canvas })),
     };
   }
 
-  #placementFor(context: CanvasRenderingContext2D, model: MapModel, zoom: number, size: number): Placement {
-    const key = `${model.key} ${zoom}`;
-    if (this.#placement.key === key) return this.#placement;
-    context.font = fontOf(size);
-    const measure = (text: string) => context.measureText(text).width;
-    const labels = labelAnchors(model, measure, zoom);
-    return { key, labels };
+  #fontSize({ zoom }: Viewport): number {
+    return isTree(this.#model.kind) ? treeFontSize * zoom : fieldFontSize;
   }
 
-  /** Measuring takes longer than drawing. */
-  #widthOf(context: CanvasRenderingContext2D, text: string, font: string): number {
-    if (text === '') return 0;
-    const key = `${font} ${text}`;
-    let width = this.#widths.get(key);
-    if (width === undefined) {
-      context.font = font;
-      width = context.measureText(text).width;
-      this.#widths.set(key, width);
+  /** Null: outside the stage. */
+  #labelAt(anchor: LabelAnchor, view: Viewport, isBold = false, isDim = false): DrawnLabel | null {
+    const [model, colors] = [this.#model, this.#colors];
+    const { id, side, flag } = anchor;
+    const [x, y] = [anchor.x + view.panX, anchor.y + view.panY];
+    if (y < -60 || y > view.height + 20 || x > view.width + 900 || x < -900) return null;
+    const size = this.#fontSize(view);
+    const rows = labelRuns(model, anchor, isBold, colors);
+    const widths = rows.map((runs) => runs.reduce((sum, run) => sum + this.#measure(run.text, size, run.isBold), 0));
+    const leftOf = (width: number) => (side === 'left' ? x - width : x);
+    const [left, half] = [leftOf(Math.max(...widths)), size * 0.62];
+    const box = {
+      left,
+      right: left + Math.max(...widths),
+      top: y - half,
+      bottom: y + half + (rows.length - 1) * flagLine,
+    };
+    const opacity = isDim || (model.highlighted !== null && !model.highlighted.has(id)) ? 0.35 : 1;
+    const { suffix, slot } = model.looks.get(id)!;
+    const shapes = rows.map(
+      (runs, at): Shape => ({
+        shape: 'text',
+        x: leftOf(widths[at]!),
+        y: y + at * flagLine,
+        size,
+        runs,
+        opacity,
+        'data-paper': id,
+      }),
+    );
+    if (flag !== undefined) {
+      const d = `M${(flag.x + view.panX).toFixed(1)} ${box.top.toFixed(1)}V${(flag.foot + view.panY).toFixed(1)}`;
+      shapes.push({ shape: 'path', d, stroke: colorOfSlot(colors, slot), opacity });
+    } else if (!isThemed(model)) {
+      // Lines end before a text instead of running through it. Nothing runs through flags, or the rows of a band.
+      const [halo, cover] = isTree(model.kind) ? [3, 1] : [1, 0.82];
+      const wider = side === 'left' ? { left: left - halo } : { right: box.right + halo };
+      shapes.unshift({ ...rectOf({ ...box, ...wider }), fill: colors.canvas, opacity: cover });
     }
-    return width;
-  }
-
-  forget(): void {
-    this.#widths.clear();
-    this.#placement = { key: '', labels: [] };
+    const suffixLeft = box.right - (suffix === '' ? 0 : this.#measure(` ${suffix}`, size));
+    return { id, ...box, suffixLeft, suffixRight: box.right, shapes };
   }
 }
 
-function fontSizeOf({ kind }: MapModel, { zoom }: Viewport): number {
-  return isTree(kind) ? treeFontSize * zoom : fieldFontSize;
-}
-
-/** Hides ordinary labels, so that none shows through one that stands out and none is cut. */
-export function coverLabels(context: CanvasRenderingContext2D, labels: readonly Label[], colors: MapColors): void {
-  context.fillStyle = colors.canvas;
-  for (const { left, right, top, bottom } of labels) context.fillRect(left, top, right - left, bottom - top);
-}
-
-export function drawLabels(
-  context: CanvasRenderingContext2D,
-  labels: readonly Label[],
-  model: MapModel,
-  colors: MapColors,
-): void {
-  const { kind } = model;
-  const halo = isTree(kind) ? 3 : 1;
-  let usedFont = '';
-  context.textBaseline = 'middle';
-  context.direction = 'ltr';
-  for (const { pieces, side, isDim, left, right, top, bottom } of labels) {
-    // Nothing runs through the rows of a band, and its color stays visible.
-    context.globalAlpha = isThemed(model) ? 0 : isTree(kind) ? 1 : 0.82;
-    context.fillStyle = colors.canvas;
-    // Only where the label ends: at its beginning stands the mark.
-    context.fillRect(side === 'left' ? left - halo : left, top, right - left + halo, bottom - top);
-    context.globalAlpha = isDim ? 0.35 : 1;
-    let x = left;
-    for (const { text, width, color, font } of pieces) {
-      if (font !== usedFont) context.font = usedFont = font;
-      context.fillStyle = colors[color];
-      context.fillText(text, x, (top + bottom) / 2);
-      x += width;
-    }
-  }
-  context.globalAlpha = 1;
+function rectOf({ left, right, top, bottom }: Box): Shape {
+  return { shape: 'rect', x: left, y: top, width: right - left, height: bottom - top };
 }
 
 /** Labels of papers that stand out and have none: beside their marks, the one pointed at first. */
 function missing(
   { scene, looks }: MapModel,
   { cursor, focus, named, selected }: MapMarks,
-  { labels }: Placement,
+  labels: readonly LabelAnchor[],
   { zoom, panX, width }: Viewport,
 ): LabelAnchor[] {
   const wanted = new Set([cursor, focus, ...(named ?? []), ...selected]);
@@ -243,8 +146,6 @@ function missing(
   });
 }
 
-type Edges = Pick<DrawnLabel, 'left' | 'right' | 'top' | 'bottom'>;
-
-function meets(a: Edges, b: Edges): boolean {
+function meets(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }

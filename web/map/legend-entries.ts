@@ -10,6 +10,7 @@ export interface LegendEntry {
 
 const lineMeanings = {
   link: 'To the paper it builds on most',
+  arc: 'Descent',
   branch: 'From the paper it most likely comes from',
   theme: 'From the nearest drawn paper that it descends from',
   edge: 'Citation',

@@ -1,5 +1,6 @@
 /** Under the map: what colors, marks and lines mean now, how much is drawn, and the buttons that zoom. */
 
+import { signal } from '@preact/signals';
 import { printNumber } from '../../graph/model/print-number.ts';
 import { slotColor } from '../layouts/cluster-slots.ts';
 import { isTree } from '../layouts/scene.ts';
@@ -18,6 +19,9 @@ interface Props {
   readonly below: number;
 }
 
+/** The reader's choice between the two maps of a field; undefined: none yet. */
+export const isDenseMap = signal<boolean | undefined>(undefined);
+
 export function Legend({ answer, model, view, below }: Props) {
   return (
     <footer class="legend">
@@ -27,6 +31,7 @@ export function Legend({ answer, model, view, below }: Props) {
       </p>
       <UndatedTray ids={model.scene.undated} looks={model.looks} />
       <Drawn answer={answer} drawn={model.scene.nodes.length + model.scene.undated.length} />
+      {model.kind === 'field' && <Density isDense={model.scene.flags === undefined} />}
       <Zoom view={view} below={isTree(model.kind) ? below : 0} />
     </footer>
   );
@@ -97,6 +102,17 @@ function Drawn({
         </button>
       )}
     </span>
+  );
+}
+
+function Density({ isDense }: { readonly isDense: boolean }) {
+  const toggle = () => {
+    isDenseMap.value = !isDense;
+  };
+  return (
+    <button type="button" class="link-button" onClick={toggle}>
+      {isDense ? 'Landmarks' : 'All names'}
+    </button>
   );
 }
 

@@ -1,21 +1,23 @@
 /** From the answer to what the map draws: labels, colors and sizes are chosen here, places by the layouts. */
 
-import { pictureLabel, pictureTitle, starsTell } from '../../graph/layout/picture-labels.ts';
+import { haveShortNames, pictureLabel, pictureTitle, starsTell } from '../../graph/layout/picture-labels.ts';
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { shorten } from '../../graph/model/shorten.ts';
 import type { Paper } from '../api/client.ts';
 import { clusterSlots, themeSlot } from '../layouts/cluster-slots.ts';
 import { fieldLayout } from '../layouts/field-layout.ts';
+import { landmarkLayout, minLaneHeight } from '../layouts/landmark-layout.ts';
 import { networkScene } from '../layouts/network-scene.ts';
 import type { Scene, StageSize } from '../layouts/scene.ts';
 import { strongestLinks } from '../layouts/strongest-links.ts';
 import { cutText } from '../layouts/wrap-text.ts';
 import type { Answer } from '../state/answer.ts';
 import { clusterName, type NamedCluster } from '../state/belonging.ts';
+import { flagWidth } from './flag-anchors.ts';
 import { axisHeight } from './ground-layers.ts';
-import { fieldFontSize } from './label-anchors.ts';
-import { fontOf, measureIn } from './labels-layer.ts';
+import { fieldFontSize, laneNameHeight } from './label-anchors.ts';
 import type { LaneName, MapModel, NodeLook } from './map-model.ts';
+import { measureOnCanvas } from './shapes.ts';
 import { treePicture } from './tree-model.ts';
 
 export interface ModelInput {
@@ -23,6 +25,8 @@ export interface ModelInput {
   readonly clusters: readonly NamedCluster[];
   readonly clusterOf: ReadonlyMap<string, number>;
   readonly size: StageSize;
+  /** Whether a field names every paper that it can, instead of landmarks. Default: where papers have short names. */
+  readonly isDense?: boolean | undefined;
 }
 
 /** Narrower than this a tree reads from top to bottom. */
@@ -36,8 +40,12 @@ const besideHeading = 120;
 const longestLabel = 36;
 /** More lanes would be too low for their papers. */
 const maxLanes = 16;
+/** In pixels: for the names of lanes beside landmarks. */
+const gutter = 150;
 
-export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): MapModel {
+export function makeModel({ answer, clusters, clusterOf, size, isDense }: ModelInput): MapModel {
+  const recorded = answer.papers.flatMap(({ paper }) => (paper.status === 'stub' ? [] : paper));
+  const hasFlags = answer.kind === 'field' && !(isDense ?? haveShortNames(recorded));
   const slots = clusterSlots(clusters);
   const themeSlots = new Map(
     answer.themes?.flatMap((theme, at) => theme.papers.map((id) => [id, themeSlot(theme, at)] as const)),
@@ -67,15 +75,18 @@ export function makeModel({ answer, clusters, clusterOf, size }: ModelInput): Ma
       },
     ]),
   );
-  const lanes = lanesOf({ answer, clusters, clusterOf, size }, looks);
+  const laneHeight = minLaneHeight + (size.width < outlineBelow ? laneNameHeight : 0);
+  const room = hasFlags ? Math.max(1, Math.floor((size.height - axisHeight) / laneHeight) - 1) : maxLanes;
+  const lanes = lanesOf({ answer, clusters, clusterOf, size }, looks, Math.min(room, maxLanes));
   const pictureOf = (): Pick<MapModel, 'scene' | 'looks'> => {
+    if (hasFlags) return landmarkPicture(answer, looks, lanes, size);
     if (kind === 'field') return { looks, scene: fieldScene(answer, looks, lanes, size) };
     if (kind !== 'network') return treePicture(kind, answer, looks, size);
     const nodes = [...looks].map(([id, { importance }]) => ({ id, citations: importance, ...answer.places!.get(id)! }));
     return { looks, scene: networkScene(nodes, answer.citations, size) };
   };
   return {
-    key: `${answer.key} ${kind} ${size.width} ${size.height}`,
+    key: `${answer.key} ${kind} ${hasFlags} ${size.width} ${size.height}`,
     kind,
     ...pictureOf(),
     room: size,
@@ -101,14 +112,37 @@ function yearNote({ year }: Paper, label: string): string {
   return year === null || label.endsWith(String(year)) ? '' : String(year);
 }
 
+/** A landmark is cited within the field: worldwide counts favour manuals and papers of other fields, so they weigh little. */
+function landmarkPicture(answer: Answer, looks: MapModel['looks'], lanes: Lanes, size: StageSize) {
+  const papers = answer.papers.map(({ paper }) => ({
+    id: paper.id,
+    year: paper.year,
+    cluster: laneIn(lanes, paper.id),
+    isListed: answer.highlighted?.has(paper.id) === true,
+    hasTitle: !('titleStatus' in paper),
+    citations: paper.counts.citations + Math.log10(1 + citationsWorldwide(paper)),
+    get labelWidth() {
+      return flagWidth(looks.get(paper.id)!, measureOnCanvas, fieldFontSize);
+    },
+  }));
+  const options = { ...size, marginTop: axisHeight, gutter: size.width < outlineBelow ? 0 : gutter };
+  const scene = landmarkLayout(papers, answer.citations, options);
+  const dots = new Set(scene.nodes.flatMap(({ id, labelSide }) => (labelSide === 'auto' ? id : [])));
+  const lookOf = (id: string, importance: number): NodeLook => ({
+    ...looks.get(id)!,
+    importance,
+    ...(dots.has(id) && { isDot: answer.highlighted?.has(id) !== true, isStub: false }),
+  });
+  return { scene, looks: new Map(papers.map(({ id, citations }) => [id, lookOf(id, citations)])) };
+}
+
+function laneIn({ of, names }: Lanes, id: string): number | null {
+  const lane = of.get(id) ?? -1;
+  return names.has(lane) ? lane : null;
+}
+
 function fieldScene(answer: Answer, looks: ReadonlyMap<string, NodeLook>, lanes: Lanes, room: StageSize): Scene {
-  const measure = measureIn(fontOf(fieldFontSize));
-  const laneOf = new Map(
-    answer.papers.map(({ paper: { id } }) => {
-      const lane = lanes.of.get(id) ?? -1;
-      return [id, lanes.names.has(lane) ? lane : null] as const;
-    }),
-  );
+  const laneOf = new Map(answer.papers.map(({ paper: { id } }) => [id, laneIn(lanes, id)]));
   const links = strongestLinks(answer.citations, (id) => laneOf.get(id));
   const papers = fitting(answer, room).map(({ paper }) => {
     return {
@@ -117,7 +151,7 @@ function fieldScene(answer: Answer, looks: ReadonlyMap<string, NodeLook>, lanes:
       cluster: laneOf.get(paper.id)!,
       isListed: looks.get(paper.id)!.isListed,
       citations: looks.get(paper.id)!.importance,
-      labelWidth: measure(looks.get(paper.id)!.label) + 2,
+      labelWidth: measureOnCanvas(looks.get(paper.id)!.label, fieldFontSize) + 2,
     };
   });
   const scene = fieldLayout(papers, links, { ...room, marginTop: axisHeight });
@@ -146,16 +180,18 @@ interface Lanes {
   readonly of: ReadonlyMap<string, number>;
 }
 
-function lanesOf({ answer, clusters, clusterOf, size }: ModelInput, looks: MapModel['looks']): Lanes {
+function lanesOf({ answer, clusters, clusterOf, size }: ModelInput, looks: MapModel['looks'], max: number): Lanes {
   const themes = answer.themes?.map(
     (theme, at): LaneName => ({
       ...theme,
-      name: cutText(theme.name, size.width - besideHeading, measureIn(fontOf(13, true))),
+      name: cutText(theme.name, size.width - besideHeading, (text) => measureOnCanvas(text, 13, true)),
       slot: themeSlot(theme, at),
     }),
   );
   if (themes !== undefined) return { names: new Map(themes.entries()), of: new Map() };
-  return answer.lanes === undefined ? clusterLanes(clusters, clusterOf) : partLanes(answer.lanes, looks);
+  return answer.lanes === undefined
+    ? clusterLanes(clusters, clusterOf, max)
+    : partLanes(answer.lanes.slice(0, max), looks);
 }
 
 /** All parts have the color of their cluster. */
@@ -170,13 +206,13 @@ function partLanes(parts: NonNullable<Answer['lanes']>, looks: MapModel['looks']
   };
 }
 
-function clusterLanes(clusters: readonly NamedCluster[], of: Lanes['of']): Lanes {
+function clusterLanes(clusters: readonly NamedCluster[], of: Lanes['of'], max: number): Lanes {
   const slots = clusterSlots(clusters);
-  const names = clusters.slice(0, maxLanes).map((cluster) => {
+  const names = clusters.slice(0, max).map((cluster) => {
     return [cluster.number, { name: clusterName(cluster), slot: slots.get(cluster.number) ?? null }] as const;
   });
   // The smallest share a lane.
-  const others = clusters.slice(maxLanes);
+  const others = clusters.slice(max);
   const othersName = others.length === 1 ? clusterName(others[0]!) : 'Other clusters';
   const rest = { name: names.length === 0 ? 'All papers' : othersName, slot: null };
   return { names: new Map<number | null, LaneName>([...names, [null, rest]]), of };

@@ -19,6 +19,8 @@ export interface NodeLook {
   readonly isSystem: boolean;
   /** Known only from citations. */
   readonly isStub: boolean;
+  /** Pale: one of the many papers beside landmarks. */
+  readonly isDot?: boolean;
   /** Who gets a label first where there is not room for all. */
   readonly importance: number;
   readonly isListed: boolean;

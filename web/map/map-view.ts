@@ -10,13 +10,13 @@ import { type MapColors, readColors } from './colors.ts';
 import { createCore } from './core.ts';
 import { elementsOf } from './elements.ts';
 import { glide } from './glide.ts';
-import { type DrawnLaneName, drawEdges, drawGround } from './ground-layers.ts';
+import { axisShapes, groundShapes, type LaneHeading, laneHeadings } from './ground-layers.ts';
 import { branchAt, type Hit, hitAt } from './hit-test.ts';
-import { laneNameHeight } from './label-anchors.ts';
-import { coverLabels, drawLabels, LabelsLayer, type Viewport } from './labels-layer.ts';
-import { drawLines } from './lines-layer.ts';
+import { LabelsLayer } from './labels-layer.ts';
+import { lineShapes } from './lines-layer.ts';
 import type { MapMarks, MapModel } from './map-model.ts';
-import { drawMarks, type Linked, linkedWith } from './marks-layer.ts';
+import { type Linked, linkedWith, markedShapes } from './marks-layer.ts';
+import { measureOnCanvas, paint, type Shape, type Viewport } from './shapes.ts';
 import { styleSheet } from './style-sheet.ts';
 
 export interface MapEvents {
@@ -38,10 +38,11 @@ export class MapView {
   readonly #lines: HTMLCanvasElement;
   readonly #names: HTMLCanvasElement;
   readonly #over: HTMLCanvasElement;
-  readonly #labels = new LabelsLayer();
   readonly #events: MapEvents;
   #colors: MapColors;
   #model: MapModel | null = null;
+  #labels: LabelsLayer | null = null;
+  #lineShapes: readonly Shape[] = [];
   #marks: MapMarks = { cursor: null, focus: null, named: null, selected: new Set(), read: new Set() };
   #places: ReadonlyMap<string, PlacedNode> = new Map();
   #linked: Linked = { near: null, lines: [] };
@@ -50,7 +51,7 @@ export class MapView {
   #frame = 0;
   #endGlide: (() => void) | null = null;
   #isMoved = true;
-  #laneNames: readonly DrawnLaneName[] = [];
+  #laneNames: readonly LaneHeading[] = [];
   #branch: { readonly child: string; readonly x: number; readonly y: number } | null = null;
 
   constructor(host: HTMLElement, events: MapEvents) {
@@ -98,7 +99,9 @@ export class MapView {
     const nodes = model.scene.nodes.map((node) => ({ ...node, ...this.#dragged.get(node.id) }));
     this.#model = { ...model, scene: { ...model.scene, nodes } };
     this.#places = new Map(nodes.map((node) => [node.id, node]));
-    this.#labels.forget();
+    this.#labels = new LabelsLayer(this.#model, this.#colors, measureOnCanvas);
+    // Cytoscape draws the edges of a network.
+    this.#lineShapes = model.kind === 'network' ? [] : lineShapes(this.#model, this.#colors);
     this.#isMoved = true;
     return this.#model;
   }
@@ -137,7 +140,8 @@ export class MapView {
     const { scene, kind, room } = this.#model;
     const { width, height } = this.#size();
     const zoom = isTree(kind) ? 1 : Math.min(1, room.width / scene.width, room.height / scene.height);
-    this.#cy.minZoom(Math.min(0.4, zoom * 0.8));
+    // Flags keep their size, so they need the room that they have now.
+    this.#cy.minZoom(scene.flags === undefined ? Math.min(0.4, zoom * 0.8) : zoom);
     const isMirrored = kind === 'stemma' && scene.nodes.some(({ labelSide }) => labelSide === 'left');
     // A tree that is larger than the stage begins with its root in view.
     const x = isMirrored ? Math.min(0, width - scene.width * zoom) : 0;
@@ -179,7 +183,6 @@ export class MapView {
 
   resize(): void {
     this.#cy.resize();
-    this.#labels.forget();
     this.#draw();
   }
 
@@ -189,6 +192,7 @@ export class MapView {
     if (colors.canvas === this.#colors.canvas) return;
     this.#colors = colors;
     this.#cy.style(styleSheet(this.#colors));
+    if (this.#model !== null) this.#setModel(this.#model);
     this.#draw();
   }
 
@@ -205,7 +209,7 @@ export class MapView {
 
   /** What a test may ask: the labels as they were drawn last. */
   get drawnLabels() {
-    return this.#labels.drawn;
+    return this.#labels?.drawn ?? [];
   }
 
   destroy(): void {
@@ -232,21 +236,27 @@ export class MapView {
   #drawNow(model: MapModel): void {
     const { x: panX, y: panY } = this.#cy.pan();
     const viewport: Viewport = { zoom: this.#cy.zoom(), panX, panY, ...this.#size() };
+    const [colors, { zoom, height }] = [this.#colors, viewport];
     if (this.#isMoved) {
-      drawGround(cleared(this.#under, viewport), model, viewport, this.#colors);
-      const lines = cleared(this.#lines, viewport);
-      drawLines(lines, model, this.#places, viewport, this.#colors);
-      this.#labels.drawOrdinary(cleared(this.#names, viewport), lines, model, viewport, this.#colors);
-      const { zoom, height } = viewport;
+      paint(cleared(this.#under, viewport), groundShapes(model, viewport, colors));
+      const [lines, labels] = [cleared(this.#lines, viewport), this.#labels!.ordinary(viewport)];
+      paint(lines, this.#lineShapes, viewport);
+      // A label's own background fades with it.
+      for (const { left, right, top, bottom } of labels) lines.clearRect(left, top, right - left, bottom - top);
+      paint(
+        cleared(this.#names, viewport),
+        labels.flatMap(({ shapes }) => shapes),
+      );
+      this.#laneNames = laneHeadings(model, viewport, colors, measureOnCanvas);
       this.#events.onDrawn(model.scene.nodes.filter(({ y }) => y * zoom + panY > height).length);
     }
     this.#isMoved = false;
     const over = cleared(this.#over, viewport);
-    const { labels, covered } = this.#labels.placeOver(over, model, this.#marks, this.#linked.near, viewport);
-    coverLabels(over, covered, this.#colors);
-    drawMarks(over, model, this.#places, this.#linked, this.#marks, viewport, this.#colors);
-    drawLabels(over, labels, model, this.#colors);
-    this.#laneNames = drawEdges(over, model, viewport, this.#colors);
+    const { labels, covers } = this.#labels!.over(this.#marks, this.#linked.near, viewport);
+    paint(over, covers);
+    paint(over, markedShapes(model, this.#places, this.#linked, this.#marks, zoom, colors), viewport);
+    const headings = this.#laneNames.flatMap(({ shapes }) => shapes);
+    paint(over, [...labels, ...headings, ...axisShapes(model, viewport, colors, measureOnCanvas)]);
     this.#host.dataset.drawn = model.key;
   }
 
@@ -320,12 +330,12 @@ export class MapView {
     } else this.panBy(event.shiftKey ? -event.deltaY : -event.deltaX, event.shiftKey ? 0 : -event.deltaY);
   }
 
-  #laneAt(x: number, y: number): DrawnLaneName | undefined {
-    return this.#laneNames.find(({ right, top }) => x <= right && y >= top && y <= top + laneNameHeight);
+  #laneAt(x: number, y: number): LaneHeading | undefined {
+    return this.#laneNames.find(({ right, top, bottom }) => x <= right && y >= top && y <= bottom);
   }
 
   #hit(x: number, y: number): Hit | null {
-    return hitAt({ x, y }, this.#model?.scene.nodes ?? [], this.#labels.drawn, this.#pan());
+    return hitAt({ x, y }, this.#model?.scene.nodes ?? [], this.drawnLabels, this.#pan());
   }
 
   #branchAt(x: number, y: number): string | null {

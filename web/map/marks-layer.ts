@@ -1,13 +1,12 @@
 /**
- * What stands out, over the faded map: the paper pointed at or open, what it is linked with, and the selection. Drawn by hand,
- * because Cytoscape styles every paper anew when one changes.
+ * What stands out, over the faded map: the paper pointed at or open, what it is linked with, and the selection. Not by Cytoscape,
+ * because it styles every paper anew when one changes.
  */
 import { childOf, linePath } from '../layouts/line-path.ts';
 import { isTree, type PlacedLine, type PlacedNode } from '../layouts/scene.ts';
 import { colorOfSlot, type MapColors } from './colors.ts';
-import type { Viewport } from './labels-layer.ts';
-import { withZoom } from './lines-layer.ts';
 import type { MapMarks, MapModel } from './map-model.ts';
+import type { Look, Shape } from './shapes.ts';
 
 export interface Linked {
   /** The paper itself and all that it cites or that cite it; null: nothing is faded. */
@@ -44,94 +43,64 @@ export function linkedWith(model: MapModel, places: ReadonlyMap<string, PlacedNo
   };
 }
 
-export function drawMarks(
-  context: CanvasRenderingContext2D,
+/** Returns what stands out, in the coordinates of the scene. */
+export function markedShapes(
   model: MapModel,
   places: ReadonlyMap<string, PlacedNode>,
   { near, lines }: Linked,
   marks: MapMarks,
-  viewport: Viewport,
+  zoom: number,
   colors: MapColors,
-): void {
-  const active = marks.cursor ?? marks.focus;
-  withZoom(context, viewport, () => {
-    for (const line of lines) {
-      const isOlder = line.citing === active;
-      const { zoom } = viewport;
-      context.strokeStyle = line.kind === 'branch' || isOlder ? colors.older : colors.newer;
-      context.lineWidth = (line.kind === 'branch' ? 3 : 1.4) / zoom;
-      context.setLineDash(line.kind === 'branch' || isOlder ? [] : [5 / zoom, 3 / zoom]);
-      context.stroke(new Path2D(linePath(line, places) ?? ''));
-    }
-  });
-  for (const id of near ?? []) drawPaper(context, model, places.get(id), viewport, colors);
-  for (const id of marks.selected) drawRing(context, places.get(id), viewport, colors.text, 2);
-  for (const id of new Set([marks.focus, marks.cursor])) {
-    const node = id === null ? undefined : places.get(id);
-    drawPaper(context, model, node, viewport, colors);
-    drawRing(context, node, viewport, colors.accent, 3);
-  }
-  for (const id of marks.read) drawTick(context, places.get(id), viewport, colors);
+): Shape[] {
+  const placed = (ids: Iterable<string | null>) => [...ids].flatMap((id) => places.get(id ?? '') ?? []);
+  const ring = ({ x, y, radius }: PlacedNode, stroke: string, width: number): Shape => {
+    return { shape: 'circle', cx: x, cy: y, r: radius + (1.5 + width / 2) / zoom, stroke, 'stroke-width': width };
+  };
+  return [
+    ...relationShapes(lines, marks.cursor ?? marks.focus, places, colors),
+    ...placed(near ?? []).map((node) => paperShape(model, node, colors)),
+    ...placed(marks.selected).map((node) => ring(node, colors.text, 2)),
+    ...placed([marks.focus, marks.cursor]).flatMap((node) => [
+      paperShape(model, node, colors),
+      ring(node, colors.accent, 3),
+    ]),
+    ...placed(marks.read).map((node) => tick(node, zoom, colors)),
+  ];
 }
 
-/** Where it would not fit into the mark, the tick stands at its upper right. */
+/** Lines from one paper to papers that it cites, and dashed ones from papers that cite it. */
+export function relationShapes(
+  lines: readonly PlacedLine[],
+  active: string | null,
+  places: ReadonlyMap<string, PlacedNode>,
+  colors: MapColors,
+): Shape[] {
+  return lines.map((line) => ({
+    ...{ shape: 'path', d: linePath(line, places) ?? '', 'stroke-width': line.kind === 'branch' ? 3 : 1.4 },
+    ...(line.kind === 'branch' || line.citing === active
+      ? { stroke: colors.older }
+      : { stroke: colors.newer, 'stroke-dasharray': '5 3' }),
+  }));
+}
+
+/** A paper's mark as `style-sheet.ts` has Cytoscape draw it. */
+export function paperShape({ looks }: MapModel, { id, x, y, radius: r }: PlacedNode, colors: MapColors): Shape {
+  const { slot, isStub, isSystem } = looks.get(id)!;
+  const color = colorOfSlot(colors, slot);
+  const look: Look = isStub
+    ? { fill: colors.canvas, stroke: color, 'stroke-width': 1.5 }
+    : { fill: color, stroke: colors.canvas };
+  return isSystem
+    ? { shape: 'rect', x: x - r, y: y - r, width: 2 * r, height: 2 * r, 'data-paper': id, ...look }
+    : { shape: 'circle', cx: x, cy: y, r, 'data-paper': id, ...look };
+}
+
+/** In pixels of the screen. Where it would not fit into the mark, the tick stands at its upper right. */
 const leastTicked = 5;
 
-function drawTick(
-  context: CanvasRenderingContext2D,
-  node: PlacedNode | undefined,
-  { zoom, panX, panY }: Viewport,
-  colors: MapColors,
-): void {
-  if (node === undefined) return;
-  const radius = node.radius * zoom;
-  const isInside = radius >= leastTicked;
-  const size = Math.max(radius, leastTicked) * 0.5;
-  const [x, y] = [
-    node.x * zoom + panX + (isInside ? 0 : radius + 2),
-    node.y * zoom + panY - (isInside ? 0 : radius + 1),
-  ];
-  context.beginPath();
-  context.moveTo(x - size, y);
-  context.lineTo(x - size * 0.2, y + size * 0.8);
-  context.lineTo(x + size, y - size * 0.7);
-  context.strokeStyle = isInside ? colors.canvas : colors.text;
-  context.lineWidth = 1.8;
-  context.stroke();
-}
-
-function drawPaper(
-  context: CanvasRenderingContext2D,
-  { looks }: MapModel,
-  node: PlacedNode | undefined,
-  { zoom, panX, panY }: Viewport,
-  colors: MapColors,
-): void {
-  const look = node === undefined ? undefined : looks.get(node.id);
-  if (node === undefined || look === undefined) return;
-  const [x, y, radius] = [node.x * zoom + panX, node.y * zoom + panY, node.radius * zoom];
-  context.beginPath();
-  if (look.isSystem) context.rect(x - radius, y - radius, 2 * radius, 2 * radius);
-  else context.arc(x, y, look.isStub ? radius - 0.5 : radius, 0, 2 * Math.PI);
-  context.fillStyle = look.isStub ? colors.canvas : colorOfSlot(colors, look.slot);
-  context.fill();
-  if (!look.isStub) return;
-  context.strokeStyle = colorOfSlot(colors, look.slot);
-  context.lineWidth = 1.5 * zoom;
-  context.stroke();
-}
-
-function drawRing(
-  context: CanvasRenderingContext2D,
-  node: PlacedNode | undefined,
-  { zoom, panX, panY }: Viewport,
-  color: string,
-  width: number,
-): void {
-  if (node === undefined) return;
-  context.beginPath();
-  context.arc(node.x * zoom + panX, node.y * zoom + panY, node.radius * zoom + 1.5 + width / 2, 0, 2 * Math.PI);
-  context.strokeStyle = color;
-  context.lineWidth = width;
-  context.stroke();
+function tick({ x, y, radius }: PlacedNode, zoom: number, colors: MapColors): Shape {
+  const isInside = radius * zoom >= leastTicked;
+  const [size, off] = [Math.max(radius, leastTicked / zoom) / 2, isInside ? 0 : radius + 1.5 / zoom];
+  const d = `M${x + off - size} ${y - off}l${0.8 * size} ${0.8 * size}l${1.2 * size} ${-1.5 * size}`;
+  return { shape: 'path', d, stroke: isInside ? colors.canvas : colors.text, 'stroke-width': 1.8 };
 }

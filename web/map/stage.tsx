@@ -9,7 +9,7 @@ import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
 import type { Question, Shown } from '../state/question.ts';
 import { theme } from '../theme/theme-switch.tsx';
-import { Legend } from './legend.tsx';
+import { isDenseMap, Legend } from './legend.tsx';
 import { makeModel } from './make-model.ts';
 import { onMapKey } from './map-keys.ts';
 import type { MapModel } from './map-model.ts';
@@ -38,10 +38,11 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
   // Themes have colors of their own, so their picture neither waits for the clusters nor is made again when they come.
   const usesClusters = answer.themes === undefined;
   const waitsForColors = usesClusters && isPatient.value && !clustersSettled.value;
+  const isDense = isDenseMap.value;
   const model = useMemo((): MapModel | null => {
     if (size.value === null || waitsForColors) return null;
-    return makeModel({ answer, clusters: clusters.value, clusterOf: clusterOf.value, size: size.value });
-  }, [answer, usesClusters && clusters.value, waitsForColors, size.value]);
+    return makeModel({ answer, clusters: clusters.value, clusterOf: clusterOf.value, size: size.value, isDense });
+  }, [answer, usesClusters && clusters.value, waitsForColors, size.value, isDense]);
   useEffect(() => {
     const timer = setTimeout(() => {
       isPatient.value = false;

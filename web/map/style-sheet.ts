@@ -2,6 +2,8 @@
 import type { StylesheetJson } from 'cytoscape';
 import { colorOfSlot, type MapColors } from './colors.ts';
 
+export const dotOpacity = 0.6;
+
 export function styleSheet(colors: MapColors): StylesheetJson {
   return [
     {
@@ -28,6 +30,7 @@ export function styleSheet(colors: MapColors): StylesheetJson {
       style: { 'background-color': colors.canvas, 'border-color': colorOfSlot(colors, slot) },
     })),
     { selector: 'node.system', style: { shape: 'round-rectangle' } },
+    { selector: 'node.dot', style: { 'background-opacity': dotOpacity, 'border-width': 0 } },
     { selector: 'node.dim', style: { opacity: 0.22 } },
     {
       selector: 'edge',

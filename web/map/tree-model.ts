@@ -8,8 +8,9 @@ import { minTitleRoom, roomInTree } from '../layouts/title-room.ts';
 import { cutText } from '../layouts/wrap-text.ts';
 import type { Answer } from '../state/answer.ts';
 import { axisHeight } from './ground-layers.ts';
-import { fontOf, measureIn, treeFontSize } from './labels-layer.ts';
+import { treeFontSize } from './labels-layer.ts';
 import type { MapModel } from './map-model.ts';
+import { measureOnCanvas } from './shapes.ts';
 
 /** A system is drawn as a paper with so many citations at least: a smaller square looks like a dot. */
 const leastOfSystem = 12;
@@ -21,16 +22,15 @@ export function treePicture(
   looks: MapModel['looks'],
   size: StageSize,
 ): Pick<MapModel, 'scene' | 'looks'> {
-  const measureLabel = measureIn(fontOf(treeFontSize, true));
   const labelWidth = (id: string): number => {
     const { label, suffix } = looks.get(id)!;
-    return measureLabel(suffix === '' ? label : `${label} ${suffix}`) + 2;
+    return measureOnCanvas(suffix === '' ? label : `${label} ${suffix}`, treeFontSize, true) + 2;
   };
   // Themes give each paper a row and draw few of them, so only those are measured.
   const inputs = inputsOf(answer, looks, answer.themes === undefined ? labelWidth : () => 0);
   const scene = sceneOf(kind, answer, inputs, size);
   const taken = new Map(scene.nodes.map(({ id, radius }) => [id, radius + labelOffset + labelWidth(id)]));
-  const measure = measureIn(fontOf(treeFontSize));
+  const measure = (text: string) => measureOnCanvas(text, treeFontSize);
   const isNamed = new Set(answer.papers.flatMap(({ paper }) => (paper.shortName === undefined ? [] : paper.id)));
   const titled = new Map(looks);
   for (const [id, room] of roomInTree(scene, (each) => taken.get(each)!)) {

@@ -1,20 +1,19 @@
 /**
- * The picture of a map as SVG, with its title, a legend and its source: what the map draws on canvases, once more as text.
- * Pure, so that a saved picture, a printed one and the file for people without Stemma are the same.
+ * Writes the shapes of a map as SVG, with its title, a legend and its source. Pure, so that a saved picture, a printed one and
+ * the file for people without Stemma are the same.
  */
 
-import { linePath, parentOf } from '../layouts/line-path.ts';
-import { isThemed, isTree, type PlacedLine } from '../layouts/scene.ts';
-import type { Measure } from '../layouts/wrap-text.ts';
-import { wrapText } from '../layouts/wrap-text.ts';
+import type { PlacedLine } from '../layouts/scene.ts';
+import { type Measure, wrapText } from '../layouts/wrap-text.ts';
 import { colorOfSlot, type MapColors } from '../map/colors.ts';
-import { axisHeight, groundOf, markedYears } from '../map/ground-layers.ts';
-import { fieldFontSize, labelAnchors, labelPieces } from '../map/label-anchors.ts';
-import { fontFamily, treeFontSize } from '../map/labels-layer.ts';
-import { laneHeading } from '../map/lane-headings.ts';
+import { axisShapes, groundShapes, laneHeadings } from '../map/ground-layers.ts';
+import { LabelsLayer } from '../map/labels-layer.ts';
 import { colorEntries, legendEntries } from '../map/legend-entries.ts';
-import { edgeOpacity, fieldLineOpacity } from '../map/lines-layer.ts';
+import { lineShapes } from '../map/lines-layer.ts';
 import type { LaneName, MapModel } from '../map/map-model.ts';
+import { paperShape, relationShapes } from '../map/marks-layer.ts';
+import { baseline, fontFamily, type MeasureText, type Shape } from '../map/shapes.ts';
+import { dotOpacity } from '../map/style-sheet.ts';
 import { element, type Markup } from './markup.ts';
 
 export interface PictureText {
@@ -25,8 +24,7 @@ export interface PictureText {
 
 export interface Drawing {
   readonly colors: MapColors;
-  /** The width of a text in a font of that size. */
-  readonly measure: (text: string, size: number, isBold: boolean) => number;
+  readonly measure: MeasureText;
 }
 
 const side = 16;
@@ -85,119 +83,34 @@ export function framed(
 
 /** The map alone, with its upper left corner at 0 0. */
 export function drawMap(model: MapModel, { colors, measure }: Drawing): Markup[] {
-  return [
-    ...drawGround(model, colors),
-    element('g', { fill: 'none' }, ...drawLines(model, colors)),
-    ...drawMarks(model, colors),
-    ...drawLabels(model, colors, measure),
+  const { scene, looks, highlighted } = model;
+  const view = { zoom: 1, panX: 0, panY: 0, width: scene.width, height: scene.height };
+  const marks = scene.nodes.map((node) => {
+    const { label, isDot, isRoot } = looks.get(node.id)!;
+    const opacity =
+      highlighted?.has(node.id) === false ? { opacity: 0.25 } : isDot && { opacity: dotOpacity, 'stroke-width': 0 };
+    const ring = isRoot && { stroke: colors.accent, 'stroke-width': 3 };
+    return toSvg({ ...paperShape(model, node, colors), ...opacity, ...ring }, element('title', {}, label));
+  });
+  const named = [
+    ...new LabelsLayer(model, colors, measure).ordinary(view),
+    ...laneHeadings(model, view, colors, measure),
   ];
+  const under = [...groundShapes(model, view, colors), ...lineShapes(model, colors)];
+  const over = [...named.flatMap(({ shapes }) => shapes), ...axisShapes(model, view, colors, measure)];
+  return [...under.map((shape) => toSvg(shape)), ...marks, ...over.map((shape) => toSvg(shape))];
 }
 
-function drawGround(model: MapModel, colors: MapColors): Markup[] {
-  const { width, height, lanes, years } = model.scene;
-  const bands = lanes.flatMap(({ top, bottom }, at) => {
-    const ground = groundOf(model, at, colors);
-    return ground === null ? [] : element('rect', { y: top, width, height: bottom - top, ...ground });
-  });
-  const marked = markedYears(years, 1, 0, width);
-  const axis = marked.flatMap(({ year, x }) => [
-    element('path', { d: `M${x} ${axisHeight}V${height}`, stroke: colors.line, opacity: 0.6 }),
-    element(
-      'text',
-      {
-        x: Math.min(width - 15, Math.max(15, x)),
-        y: 16,
-        'font-size': smallSize,
-        'text-anchor': 'middle',
-        fill: colors.muted,
-      },
-      String(year),
-    ),
-  ]);
-  const names = lanes.flatMap((lane) => {
-    const heading = laneHeading(model, lane);
-    if (heading === null) return [];
-    const [x, y] = [heading.left, lane.top + heading.top];
-    const more = lane.hidden
-      ? [element('tspan', { dx: 10, 'font-weight': 400, fill: colors.muted }, heading.action)]
-      : [];
-    const look = {
-      'font-size': heading.size,
-      'font-weight': 600,
-      fill: colors.text,
-      'data-lane': String(lane.cluster),
-    };
-    return [
-      element('rect', { x, y: y + 2, width: 4, height: 11, fill: colorOfSlot(colors, heading.slot) }),
-      element('text', { x: x + 9, y: y + 11.5, ...look }, heading.name, ...more),
-    ];
-  });
-  return [...bands, ...axis, ...names];
-}
-
-function drawLines({ scene, looks, kind }: MapModel, colors: MapColors): Markup[] {
-  const places = new Map(scene.nodes.map((node) => [node.id, node]));
-  const opacity = (kind === 'network' ? edgeOpacity : fieldLineOpacity)(scene.lines.length);
-  const look = isTree(kind) ? { 'stroke-width': 1.4, opacity: 0.65 } : { opacity };
-  return scene.lines.flatMap((line) => {
-    const d = linePath(line, places);
-    if (d === null) return [];
-    return [element('path', { d, stroke: colorOfSlot(colors, looks.get(parentOf(line))?.slot ?? null), ...look })];
-  });
-}
-
-function opacityOf({ highlighted }: MapModel, id: string): { readonly opacity?: number } {
-  return highlighted === null || highlighted.has(id) ? {} : { opacity: 0.25 };
-}
-
-function drawMarks(model: MapModel, colors: MapColors): Markup[] {
-  const { scene, looks } = model;
-  return scene.nodes.map(({ id, x, y, radius }) => {
-    const { slot = null, isStub = false, isRoot = false, isSystem = false, label = id } = looks.get(id) ?? {};
-    const color = colorOfSlot(colors, slot);
-    const look = isRoot
-      ? { fill: color, stroke: colors.accent, 'stroke-width': 3 }
-      : isStub
-        ? { fill: colors.canvas, stroke: color, 'stroke-width': 1.5 }
-        : { fill: color, stroke: colors.canvas, 'stroke-width': 1 };
-    const all = { 'data-paper': id, ...look, ...opacityOf(model, id) };
-    const title = element('title', {}, label);
-    const width = 2 * radius;
-    return isSystem
-      ? element('rect', { x: x - radius, y: y - radius, width, height: width, rx: 2, ...all }, title)
-      : element('circle', { cx: x, cy: y, r: radius, ...all }, title);
-  });
-}
-
-function drawLabels(model: MapModel, colors: MapColors, measure: Drawing['measure']): Markup[] {
-  const isField = !isTree(model.kind);
-  const size = isField ? fieldFontSize : treeFontSize;
-  const anchors = labelAnchors(model, (text) => measure(text, size, false));
-  return anchors.map((anchor) => {
-    const { id, x, y } = anchor;
-    const pieces = labelPieces(model, anchor, false);
-    const width = pieces.reduce((sum, { text, isBold }) => sum + measure(text, size, isBold), 0);
-    const left = anchor.side === 'left' ? x - width : x;
-    const spans = pieces.map(({ text, color, isBold }) =>
-      color === 'text' && !isBold
-        ? text
-        : element('tspan', color === 'text' ? { 'font-weight': 600 } : { fill: colors.muted }, text),
-    );
-    return element(
-      'g',
-      { 'data-paper': id, ...opacityOf(model, id) },
-      // Lines end before a text instead of running through it.
-      element('rect', {
-        x: left - 1,
-        y: y - size * 0.6,
-        width: width + 3,
-        height: size * 1.2,
-        fill: colors.canvas,
-        opacity: isField ? 0.8 : isThemed(model) ? 0 : 1,
-      }),
-      element('text', { x: left, y: y + size * 0.35, 'font-size': size, fill: colors.text }, ...spans),
-    );
-  });
+function toSvg(each: Shape, ...content: Markup[]): Markup {
+  if (each.shape !== 'text') {
+    const { shape, ...attributes } = each;
+    return element(shape, { ...attributes, fill: each.fill ?? 'none' }, ...content);
+  }
+  const { shape, size, runs, y, ...attributes } = each;
+  const spans = runs.map(({ text, fill, isBold }) =>
+    element('tspan', { fill, 'font-weight': isBold ? 600 : undefined }, text),
+  );
+  return element(shape, { ...attributes, y: y + baseline * size, 'font-size': size }, ...spans);
 }
 
 interface LegendPart {
@@ -260,10 +173,6 @@ export function drawRelations(
   colors: MapColors,
 ): Markup[] {
   const places = new Map(scene.nodes.map((node) => [node.id, node]));
-  return citations.flatMap(({ citing, cited }) => {
-    const d = linePath({ citing, cited, kind: 'link', parent: null }, places);
-    if (d === null) return [];
-    const look = citing === id ? { stroke: colors.older } : { stroke: colors.newer, 'stroke-dasharray': '4 3' };
-    return [element('path', { d, fill: 'none', 'stroke-width': 1.2, opacity: 0.7, ...look })];
-  });
+  const lines = citations.map(({ citing, cited }): PlacedLine => ({ citing, cited, kind: 'link', parent: null }));
+  return relationShapes(lines, id, places, colors).map((shape) => toSvg(shape));
 }

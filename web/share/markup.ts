@@ -29,5 +29,5 @@ export function readable(text: string): string {
 }
 
 function rounded(value: number): number {
-  return Math.round(value * 10) / 10;
+  return Math.round(value * 100) / 100;
 }

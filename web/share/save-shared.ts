@@ -3,13 +3,14 @@ import { fillViewer } from '../../graph/export/html-file.ts';
 import type { Api } from '../api/client.ts';
 import { sender } from '../api/request.ts';
 import { readColors } from '../map/colors.ts';
+import { isDenseMap } from '../map/legend.tsx';
 import { makeModel } from '../map/make-model.ts';
 import type { MapModel } from '../map/map-model.ts';
 import type { MapView } from '../map/map-view.ts';
+import { measureOnCanvas } from '../map/shapes.ts';
 import { saveFile } from '../panels/tray/hand-over.ts';
 import type { Answer } from '../state/answer.ts';
 import { clusterOfPapers } from '../state/belonging.ts';
-import { measureOnCanvas } from './canvas-measure.ts';
 import { copyDrawing } from './copy-drawing.ts';
 import { colorLegend, drawPicture, framed } from './draw-picture.ts';
 import { fileContents } from './file-contents.ts';
@@ -43,7 +44,13 @@ export async function saveShared(format: SharedFormat, picture: SharedPicture, a
     copied === null
       ? drawPicture(
           arrangedNetwork() ??
-            makeModel({ answer: picture.answer, clusters, clusterOf: clusterOfPapers(clusters), size }),
+            makeModel({
+              answer: picture.answer,
+              clusters,
+              clusterOf: clusterOfPapers(clusters),
+              size,
+              isDense: isDenseMap.value,
+            }),
           words,
           drawing,
         )

@@ -19,10 +19,13 @@ import { listedPapers } from '../papers/listed-papers.ts';
 import { NumberedPapers } from '../papers/numbered-papers.ts';
 import { byYearThenId } from '../papers/paper-order.ts';
 
-const rule = 'those of the reading lists first, then those most cited here and worldwide';
+const rule =
+  'those of the reading lists first, then those most cited here and worldwide, with a share for recent years';
 /** A collection with fewer papers of its own also shows what several of them cite. */
 const fewPapers = 100;
 const severalCitations = 2;
+/** Papers of the last years have had no time to be cited. They take at most this share of the room from older ones. */
+const recent = { years: 6, maxShare: 2 / 3 } as const;
 const classic = { minCitations: 10, maxShare: 1 / 3 } as const;
 
 export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: FieldQuery): Promise<FieldAnswer> {
@@ -30,8 +33,7 @@ export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: Fie
   const listed = await listedPapers(store, loaded);
   const firstChoice = query.ids === undefined ? [...listed] : await numbersOf(store, loaded, query.ids);
   const facts = await loaded.facts([]);
-  const best = (papers: Uint32Array, limit: number): number[] =>
-    mostCitedThenOldest(graph, papers, limit, (paper) => renown(graph, facts, paper));
+  const best = (papers: Uint32Array, limit: number): number[] => bestOf(graph, facts, papers, limit);
   const classics = query.ids === undefined ? classicsOf(graph, facts, listed, query.limit) : [];
   const others = query.ids === undefined ? othersOf(graph, new Set([...listed, ...classics])) : new Uint32Array();
   // A list that fits is shown whole; a longer one, such as an export, makes room for the classics.
@@ -48,6 +50,21 @@ export async function fieldOf(store: GraphStore, loaded: LoadedGraph, query: Fie
     truncated: numbers.length < total ? { shown: numbers.length, total, rule } : null,
     completeness: completenessOf(papers.all()),
   };
+}
+
+/** Returns the best known papers, of which each recent year has at least the share that it has of all. */
+function bestOf(graph: CitationGraph, facts: PaperFacts, papers: Uint32Array, limit: number): number[] {
+  const top = (some: Uint32Array, count: number) =>
+    mostCitedThenOldest(graph, some, count, (paper) => renown(graph, facts, paper));
+  const best = top(papers, limit);
+  if (papers.length <= limit) return best;
+  const last = papers.reduce((year, paper) => Math.max(year, graph.years[paper]!), 0);
+  const ofRecentYears = Array.from({ length: recent.years }, (_, age) => {
+    const own = papers.filter((paper) => graph.years[paper] === last - age);
+    return top(own, Math.round((limit * own.length) / papers.length));
+  });
+  const sure = best.slice(0, Math.ceil((1 - recent.maxShare) * limit));
+  return [...new Set([...sure, ...ofRecentYears.flat(), ...best])].slice(0, limit);
 }
 
 /** Returns the works without a record that are among the most cited of all, the most cited first. */

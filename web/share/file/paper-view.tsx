@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
 import { summaryInWords } from '../../../graph/model/summary.ts';
-import { calledName, factsLine, identifierLinks, webAddress } from '../../state/paper-words.ts';
+import { calledName, factsLine, identifierLinks, readingAddresses } from '../../state/paper-words.ts';
 import { type Evidence, evidenceWords, relativesOf, takesWords } from './evidence-words.ts';
 
 type FilePaper = FileContents['graph']['papers'][number];
@@ -19,10 +19,11 @@ export function PaperView({ contents: { graph }, paper, isSelected, onSelect, on
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), [paper.id]);
   const links = [
-    ...(paper.read ?? []).flatMap((address) => {
-      const href = webAddress(address);
-      return href === null ? [] : [{ label: 'Read it at', text: new URL(href).host, href }];
-    }),
+    ...readingAddresses({ ...paper, url: null }).map((href) => ({
+      label: 'Read it at',
+      text: new URL(href).host,
+      href,
+    })),
     ...identifierLinks(paper.identifiers),
   ];
   const name = calledName(paper);

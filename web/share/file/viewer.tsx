@@ -118,7 +118,7 @@ function Selection({ contents: { graph, bibtex }, selected, onClear }: Selection
         class="button is-main"
         onClick={() => saveFile('papers.bib', `${text()}\n`, 'application/x-bibtex')}
       >
-        BibTeX
+        Download BibTeX
       </button>
       <button type="button" class="button" onClick={copy}>
         Copy BibTeX

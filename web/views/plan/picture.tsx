@@ -84,7 +84,9 @@ function Shapes({ plan, scene, isNarrow }: ShapesProps) {
         <path key={id} d={path} class="branch" />
       ))}
       {!isNarrow &&
-        scene.bands.map(({ title, top }) => <Lines key={title} x={52} y={top + 19} lines={[title]} class="strong" />)}
+        scene.bands.map(({ title, textX, top }) => (
+          <Lines key={title} x={textX} y={top + 19} lines={[title]} class="strong" />
+        ))}
       {scene.papers.map((paper) => (
         <PaperShape key={paper.id} id={paper.id} class={places.has(paper.id) ? '' : 'is-basis'}>
           <Mark
@@ -93,6 +95,7 @@ function Shapes({ plan, scene, isNarrow }: ShapesProps) {
             isRead={papersRead.value.has(paper.id)}
             isNext={paper.id === next}
           />
+          <path d={paper.leader} class="leader" />
           <Lines x={paper.textX} y={paper.y + 4.5} lines={[paper.name]} class="name" />
           <Lines x={paper.textX} y={paper.y + 20.5} lines={paper.note} class="note" />
         </PaperShape>
@@ -101,16 +104,16 @@ function Shapes({ plan, scene, isNarrow }: ShapesProps) {
   );
 }
 
-function YearLines({ scene: { years, height } }: { readonly scene: PlanScene }) {
+function YearLines({ scene: { years } }: { readonly scene: PlanScene }) {
   let free = 0;
   return (
     <>
-      {years.map(({ year, x }) => {
+      {years.map(({ year, x, path }) => {
         const hasRoom = x - 16 >= free;
         if (hasRoom) free = x + 18;
         return (
           <g key={year}>
-            <line x1={x} x2={x} y1={22} y2={height} class="year-line" />
+            <path d={path} class="year-line" />
             {hasRoom && (
               <text x={Math.max(x, 15)} y={15} class="year">
                 {year}

@@ -14,7 +14,7 @@ import './story.css';
 
 const lineHeight = 17;
 const legend =
-  'Oldest at the top. The thick line is the main path, thin lines are key routes. Dots have the color of their cluster.';
+  'Oldest at the top. The thick line is the chain of citations that most later work passes through; thin lines are its strongest branches. Dots have the color of their cluster.';
 
 export function StoryPicture({ question, answer }: Shown<StoryQuestion, Story>) {
   const colorOf = usePaperColor();
@@ -31,7 +31,9 @@ function draw(story: Story, { width, height }: Size, colorOf: (id: string) => st
     papers.map(({ id }) => id),
     { main, links },
   );
-  const textX = left + laneWidth * Math.max(0, ...lanes.values()) + 20;
+  // Papers that no step joins stand beside all lines.
+  const alone = Math.max(-1, ...lanes.values()) + Number(lanes.size < papers.length);
+  const textX = left + laneWidth * alone + 20;
   const room = width - textX - 18;
   const labels = pictureLabels(papers);
   const [measureName, measureNote] = [measureText(14.5, 600), measureText(13)];
@@ -43,7 +45,11 @@ function draw(story: Story, { width, height }: Size, colorOf: (id: string) => st
     const reasons = reasonsOf(story, paper.id).flatMap((reason) => wrapText(reason, room, measureNote, 3));
     return { id: paper.id, year: paper.year, name, title, reasons, height: lineHeight * (1 + reasons.length) };
   });
-  const scene = storyLayout({ rows, main, links }, (id) => left + laneWidth * lanes.get(id)!, isNarrow ? 0 : height);
+  const scene = storyLayout(
+    { rows, main, links },
+    (id) => left + laneWidth * (lanes.get(id) ?? alone),
+    isNarrow ? 0 : height,
+  );
   const shapes = (
     <>
       {[...scene.lines].reverse().map(({ path, isMain }) => (

@@ -37,6 +37,18 @@ describe('the field', () => {
     );
   });
 
+  it('gives recent years their share, although only older papers are cited', async () => {
+    const yearOf = (at: number) => (at < 140 ? 1990 + (at % 20) : 2020 + (at % 6));
+    const papers = Array.from({ length: 200 }, (_, at) => storedPaper({ id: `title:p${at}`, year: yearOf(at) }));
+    const citations = papers.slice(0, 140).map(({ id }) => ({ citing: 'title:p199', cited: id, sources: ['test'] }));
+    citations.push({ citing: 'title:p198', cited: 'title:p139', sources: ['test'] });
+    const engine = openEngine({ store: await storeWith({ papers, citations }) });
+    const shown = (await engine.field({ limit: 40 })).papers.map(({ paper }) => paper);
+    await engine.close();
+    expect([shown.length, shown.filter(({ year }) => year >= 2020).length]).toEqual([40, 12]);
+    expect(shown.map(({ id }) => id)).toContain('title:p139');
+  });
+
   it('shows what several papers of a small collection cite, and of a large one its own papers alone', async () => {
     const shownOf = async (count: number) => {
       const own = Array.from({ length: count }, (_, at) => storedPaper({ id: `title:own${at}`, year: 2010 }));

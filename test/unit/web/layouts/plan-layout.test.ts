@@ -82,6 +82,38 @@ describe('the picture of a plan', () => {
     );
   });
 
+  it('has no branch and no line of a year through a text, also where a paper comes from one further down', () => {
+    const upright = (path: string) => {
+      const lines = [];
+      let [x, y] = [0, 0];
+      for (const [, command, rest] of path.matchAll(/([A-Z])([^A-Z]+)/g)) {
+        const numbers = rest.trim().split(/[ ,]+/).map(Number);
+        const [toX, toY] = command === 'V' ? [x, numbers[0]] : command === 'H' ? [numbers[0], y] : numbers.slice(-2);
+        if (command !== 'M' && Math.abs(toX - x) < 0.2)
+          lines.push({ x, top: Math.min(y, toY), bottom: Math.max(y, toY) });
+        [x, y] = [toX, toY];
+      }
+      return lines;
+    };
+    fc.assert(
+      fc.property(plans, fc.boolean(), fc.constantFrom(...sizes), ({ stages, basis }, isReversed, size) => {
+        const scene = planLayout({ stages: isReversed ? stages.toReversed() : stages, basis }, size);
+        const texts = [
+          ...scene.papers.flatMap(({ textX, y, name, note }) =>
+            [name, ...note].map((text, at) => [textX, y + 16 * at, text]),
+          ),
+          ...scene.bands.flatMap(({ textX, top, title }) => (size.isNarrow ? [] : [[textX, top + 14, title]])),
+        ];
+        const lines = [...scene.branches, ...scene.years].flatMap(({ path }) => upright(path));
+        expect(lines.length).toBeGreaterThanOrEqual(scene.years.length);
+        const crossed = texts.filter(([left, y, text]) =>
+          lines.some(({ x, top, bottom }) => x > left && x < left + measure(text) && top < y && y < bottom),
+        );
+        expect(crossed).toEqual([]);
+      }),
+    );
+  });
+
   it('has years from left to right, each printed once', () => {
     fc.assert(
       fc.property(plans, (plan) => {
