@@ -6,6 +6,7 @@ import request from 'supertest';
 import { describe, expect, it } from 'vitest';
 import { testServer } from '../api/test-server.ts';
 import { homeWith } from '../released/releases.ts';
+import { runCli } from '../support/run-cli.ts';
 
 const record = (references) =>
   `FN Clarivate Analytics Web of Science\nVR 1.0\nPT J\nAF Smith, Ann\nTI On the genes of snails\nSO GENE\nCR ${references.join('\n   ')}\nPY 2001\nDI 10.4321/genes\nER\n\nEF\n`;
@@ -92,4 +93,13 @@ it('an export without cited references says what that means', async () => {
   const text = `FN Clarivate Analytics Web of Science\nVR 1.0\n${Array.from({ length: 20 }, record).join('')}EF\n`;
   const { stemma } = await homeWith({ 'saved.txt': Buffer.from(text) });
   expect((await stemma('ingest saved.txt --no-bundled-lookup')).stdout).toContain('Export with cited references');
+});
+
+it('a leading ~ is the home folder, also where the shell leaves it, and check writes UTF-8 with --output', async () => {
+  const { home } = await homeWith();
+  const run = (line) => runCli(line.split(' '), { home, env: { HOME: home }, cwd: join(home, 'exports') });
+  await run('check ~/own.bib --no-links --format json --output ~/found.json');
+  expect(JSON.parse(readFileSync(join(home, 'found.json'), 'utf8')).list.id).toBe('own');
+  await run('export --all --output=~/all.bib');
+  expect(readFileSync(join(home, 'all.bib'), 'utf8')).toContain('Fog Signals');
 });

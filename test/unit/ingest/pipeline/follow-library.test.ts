@@ -49,6 +49,25 @@ describe('a graph that follows the library', () => {
       { numRuns: Number(process.env.STEMMA_ORDER_ROUNDS ?? 30) },
     );
   });
+
+  it('has both papers when another ingest is stored while it is being filled', async () => {
+    const [library, graph] = [await temporaryLibrary(), await temporaryStore()];
+    const add = (name: string) => {
+      const records = [
+        {
+          ...storedPaper(`doi:10.1/${name}`),
+          key: name,
+          source: 'test',
+          title: `On the ${name} of snails`,
+          identifiers: { doi: `10.1/${name}` },
+        },
+      ];
+      library.evidence.write({ records, references: [], decided: { same: [], different: [] } });
+    };
+    add('shells');
+    await followLibrary(library, graph, () => add('horns'));
+    expect((await contentsOf(graph)).papers.map(({ id }) => id).sort()).toEqual(['doi:10.1/horns', 'doi:10.1/shells']);
+  });
 });
 
 function idsIn(...decided: readonly Decided[]): string[] {

@@ -91,6 +91,20 @@ describe('a folder', () => {
     expect(await start({})).toBeNull();
   });
 
+  it('is read again when an earlier release made its cached readings', async () => {
+    const { home, add } = await setUp({ 'anchor.pdf': paperPdf(anchor) });
+    await add();
+    const [name] = await readdir(join(home, 'cache/pdfs'));
+    const cache = join(home, 'cache/pdfs', name);
+    const today = JSON.parse(await readFile(cache, 'utf8'));
+    await writeFile(
+      cache,
+      JSON.stringify({ ...today, readerVersion: 3, reading: { ...today.reading, title: 'Stale' } }),
+    );
+    await add();
+    expect(JSON.parse(await readFile(cache, 'utf8'))).toEqual(today);
+  });
+
   it('keeps chapters apart that print the DOI of their book', async () => {
     const { add } = await setUp({
       'a.pdf': paperPdf({ ...anchor, imprint: beacon.imprint }),
