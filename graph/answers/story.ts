@@ -9,8 +9,10 @@ export const story = z
   .strictObject({
     of: subject,
     opening,
-    papers: z.array(paper).describe('Oldest first; empty if no citation joins the papers of the subject'),
-    main: z.array(z.string()).describe('Ids of the main path, oldest first; the other papers lie on key routes'),
+    papers: z
+      .array(paper)
+      .describe('Oldest first. Where few references are known, the key works, of which some have no step'),
+    main: z.array(z.string()).describe('Ids of the main path, oldest first; empty if no citation joins the papers'),
     steps: z
       .array(
         step.extend({

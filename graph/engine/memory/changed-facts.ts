@@ -33,6 +33,7 @@ export function* changedFacts(
     texts: {
       terms: joinedRows(known.texts.terms, fresh.texts.terms, renumbering),
       headLengths: joinedValues(known.texts.headLengths, fresh.texts.headLengths, renumbering),
+      acronyms: joinedNames(known.texts.acronyms, fresh.texts.acronyms, renumbering),
     },
     adds,
     explains: joinedSet(known.explains, fresh.explains),

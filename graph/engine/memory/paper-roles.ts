@@ -1,6 +1,6 @@
 /** Tells from a paper's metadata what a reader would use it for. */
 import { paperRoles } from '../../lineage/facts/paper-facts.ts';
-import { namesTool } from '../../lineage/facts/tool-words.ts';
+import { isToolVenue, namesTool } from '../../lineage/facts/tool-words.ts';
 import type { PaperType, StoredPaper } from '../../model/paper.ts';
 
 const notRead: ReadonlySet<PaperType> = new Set(['webpage', 'software', 'dataset']);
@@ -28,11 +28,13 @@ export function isSurvey({ title, venue, abstract }: StoredPaper): boolean {
 
 /** Returns a bit set of `paperRoles`. */
 export function rolesOf(paper: StoredPaper): number {
-  const { status, type, year, authors, title } = paper;
+  const { status, type, year, authors, title, venue } = paper;
   // Cited web pages and products lack a year or authors.
   const isCitedWork = status === 'stub' && !notRead.has(type) && year !== null && authors.length > 0;
   // The demo's notes say that a paper is there to be read.
-  const isTool = paper.notes?.level === undefined && (namesTool(title) || softwareTeam.test(authors[0]?.name ?? ''));
+  const isTool =
+    paper.notes?.level === undefined &&
+    (namesTool(title) || isToolVenue(venue ?? '') || softwareTeam.test(authors[0]?.name ?? ''));
   return (
     (isCitedWork ? paperRoles.citedWork : 0) | (type === 'book' ? paperRoles.book : 0) | (isTool ? paperRoles.tool : 0)
   );

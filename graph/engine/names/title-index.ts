@@ -2,7 +2,7 @@
 import type { Subject } from '../../answers/study.ts';
 import { knownWords, papersWithWords } from '../../lineage/facts/title-words.ts';
 import { standingFor } from '../../lineage/study/topic-choice.ts';
-import { minOnTopic, type TopicFit } from '../../lineage/topics/topic-fit.ts';
+import type { TopicFit } from '../../lineage/topics/topic-fit.ts';
 import { searchWords } from '../../model/folding.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -87,11 +87,10 @@ async function findTopic({ graph, facts: factsOf }: LoadedGraph, text: string): 
   const idsOf = (papers: readonly number[]): string[] => papers.map((paper) => graph.ids.at(paper));
   const papers = async () => {
     const key = members.length > fewMembers ? standingFor(graph, facts, topic) : [];
-    const onTopic = Math.floor(topic.mentions);
     return {
       papers: idsOf([...new Set([...key, ...members])]),
       ...(key.length > 0 ? { keyWorks: key.length } : {}),
-      ...(topic.isCurated || onTopic >= minOnTopic ? {} : { thin: true as const, onTopic }),
+      ...(topic.onTopic === undefined ? {} : { thin: true as const, onTopic: topic.onTopic }),
     };
   };
   const { mentions, fit, isCurated } = topic;

@@ -1,6 +1,7 @@
 /** Decides whether some words are a topic of this graph, though nobody gave that name to one. */
 import type { Subject } from '../../answers/study.ts';
 import { mostOfTopic } from '../../lineage/similarity/carried-topic.ts';
+import { minOnTopic } from '../../lineage/topics/topic.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { keywordsIn } from '../../model/further-fields.ts';
 import { groupBy } from '../../model/group-by.ts';
@@ -56,9 +57,14 @@ export class TopicMeaning {
   async withKeyWorks(subject: Subject, name: string): Promise<Subject> {
     const topic = await this.#index.topic(name);
     const found = topic === undefined || topic.isCurated ? undefined : await topic.papers();
-    if (found?.keyWorks === undefined) return subject;
+    if (found === undefined) return subject;
+    const { thin, onTopic, ...ranked } = found;
+    // A fetched topic has its papers, whatever words they use.
+    const few =
+      thin && subject.papers.length < minOnTopic ? { thin, onTopic: Math.max(onTopic!, subject.papers.length) } : {};
+    if (found.keyWorks === undefined) return { ...subject, ...few };
     const papers = [...new Set([...found.papers, ...subject.papers])];
-    return { ...subject, ...found, papers: papers.slice(0, Math.max(mostOfTopic, found.papers.length)) };
+    return { ...subject, ...ranked, ...few, papers: papers.slice(0, Math.max(mostOfTopic, found.papers.length)) };
   }
 
   /** Returns topics that share words with a text that is no topic itself: its own phrases, then keywords of its best matches. */

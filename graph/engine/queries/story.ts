@@ -56,8 +56,7 @@ export async function storyOf(
         return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** citationExponent];
       }),
   );
-  const { main, links } = storyLine(graph, facts, worth, limit);
-  const order = [...new Set(links.flatMap(({ citing, cited }) => [citing, cited]))].sort((a, b) => a - b);
+  const { papers: order, main, links } = storyLine(graph, facts, worth, limit);
   const fetched = await NumberedPapers.fetch(store, loaded, order);
   const papers = order.map((paper) => fetched.paper(paper));
   const labels = labelsOf(papers);

@@ -151,8 +151,8 @@ export function findName(index: NameIndex, text: string): number[] {
 }
 
 /** The numbers of the names that join the text with something else: "gossip and membership" for "gossip". */
-export function findFirstHalf(index: NameIndex, text: string): number[] {
-  const beginning = `${fold(text)} and `;
+export function findFirstHalf(index: NameIndex, text: string, joiner = 'and'): number[] {
+  const beginning = `${fold(text)} ${joiner} `;
   return namesFrom(index, beginning, (folded) => folded.startsWith(beginning));
 }
 

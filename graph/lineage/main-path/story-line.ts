@@ -3,9 +3,10 @@
  *
  * Differs from `main-path.ts` in its weights. Search path counts favour the longest chain, most of whose steps are citations in
  * passing. Here a step weighs what the newer paper is worth, times how surely it comes from the older one (`descent.ts`). Key
- * routes join the best papers that the main path misses.
+ * routes join the best papers that the main path misses. Where most of the best papers have no known references, as in a database
+ * export, no path leads through them: the story is then these papers, with whatever links are known.
  */
-import type { CitationGraph } from '../arrays/citation-graph.ts';
+import { type CitationGraph, referenceCount } from '../arrays/citation-graph.ts';
 import { referencesAmong } from '../arrays/lineage-dag.ts';
 import { Descent, type DescentFacts, type DescentScore } from '../descent/descent.ts';
 
@@ -18,9 +19,11 @@ export interface StoryLink {
 }
 
 export interface StoryLine {
+  /** Oldest first. */
+  readonly papers: readonly number[];
   /** Oldest first; empty without citations. */
   readonly main: readonly number[];
-  /** Those of the main path, then one for each paper beside it. */
+  /** Those of the main path, then one for each paper beside it that a known citation joins. */
   readonly links: readonly StoryLink[];
 }
 
@@ -39,16 +42,23 @@ const halving = 4;
 
 /** @param worth of the subject's papers, above 0 */
 export function storyLine(graph: CitationGraph, facts: DescentFacts, worth: Worth, limit: number): StoryLine {
-  const ranked = [...worth].sort((a, b) => b[1] - a[1] || a[0] - b[0]).slice(0, choice * limit);
-  const links = linksAmong(
-    graph,
-    facts,
-    ranked.map(([paper]) => paper),
-  );
-  const usual = ranked[Math.min(limit, ranked.length) - 1]?.[1] ?? 0;
-  const steps = heaviestPath(links, worth, Math.max(1, Math.round(mainShare * limit) - 1), stepCost * usual);
-  const main = steps.length === 0 ? [] : [steps[0]!.cited, ...steps.map(({ citing }) => citing)];
-  return { main, links: [...steps, ...keyRoutes(links, new Set(main), worth, limit)] };
+  const ranked = [...worth].sort((a, b) => b[1] - a[1] || a[0] - b[0]).map(([paper]) => paper);
+  const best = ranked.slice(0, limit);
+  const tell = (candidates: readonly number[]) => {
+    const links = linksAmong(graph, facts, candidates);
+    const cost = stepCost * (worth.get(best.at(-1)!) ?? 0);
+    const steps = heaviestPath(links, worth, Math.max(1, Math.round(mainShare * limit) - 1), cost);
+    return { links, steps, main: steps.length === 0 ? [] : [steps[0]!.cited, ...steps.map(({ citing }) => citing)] };
+  };
+  if (2 * best.filter((paper) => referenceCount(graph, paper) > 0).length >= best.length) {
+    const { links, steps, main } = tell(ranked.slice(0, choice * limit));
+    const joining = [...steps, ...keyRoutes(links, new Set(main), worth, limit)];
+    const papers = [...new Set(joining.flatMap(({ citing, cited }) => [citing, cited]))].sort((a, b) => a - b);
+    if (papers.length >= mainShare * best.length) return { papers, main, links: joining };
+  }
+  const { links, steps, main } = tell(best);
+  const others = [...links].flatMap(([citing, [strongest]]) => (main.includes(citing, 1) ? [] : (strongest ?? [])));
+  return { papers: best.sort((a, b) => a - b), main, links: [...steps, ...others] };
 }
 
 function linksAmong(graph: CitationGraph, facts: DescentFacts, papers: readonly number[]): Links {

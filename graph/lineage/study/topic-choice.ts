@@ -24,7 +24,7 @@ const developmentShare = 0.25;
 const minBelonging = 0.4;
 /** A labelled paper belongs this much to a topic that is not its main one. */
 const minEdgeBelonging = 0.3;
-const minOverviewScore = 0.3;
+const minOverviewFit = 0.6;
 /** A listed paper counts as if it were cited twice as often. */
 const listedBonus = 1;
 /** Added to the logarithm of citations, because newer papers had less time to be cited. */
@@ -100,7 +100,7 @@ export function ofTopic(graph: CitationGraph, facts: PaperFacts, topic: Topic, o
       (at < minPapers && (!topic.isCurated || belonging >= minEdgeBelonging)) ||
       worth >= minShare * all[0]!.worth,
   );
-  const overview = overviewOf(graph, facts, all, limit);
+  const overview = overviewOf(graph, facts, topic, all, limit);
   const recent = topic.isCurated || all.length <= limit ? undefined : recentPaper(graph, facts, topic, all, limit);
   const ends = [
     ...(overview === undefined ? [] : [{ ...overview, worth: all[0]!.worth, part: 'overview' as const }]),
@@ -118,7 +118,10 @@ export function ofTopic(graph: CitationGraph, facts: PaperFacts, topic: Topic, o
     ...developments,
     ...strong,
   ];
-  return withoutRepeats(facts, ranked, easierOf(graph, facts, ranked), known, limit);
+  const take = (papers: readonly StudyPaper[], count: number) =>
+    withoutRepeats(facts, papers, easierOf(graph, facts, papers), known, count);
+  const chosen = take(ranked, limit);
+  return topic.isCurated || chosen.length >= minPapers ? chosen : take([...ranked, ...open], minPapers);
 }
 
 export function isForReading(facts: PaperFacts, topic: Topic, paper: number): boolean {
@@ -133,10 +136,14 @@ function easierOf(graph: CitationGraph, facts: PaperFacts, ranked: readonly Stud
   );
 }
 
-/** Finds the review or textbook. Few cite a new review, so it also counts how many of the key works it cites. */
+/**
+ * Finds the review or textbook on the whole topic: its papers cite it much, or its title has little but the topic. Few cite a new
+ * review, so it also counts how many of the key works it cites.
+ */
 function overviewOf<T extends TopicWork>(
   graph: CitationGraph,
   facts: PaperFacts,
+  topic: Topic,
   ranked: readonly T[],
   limit: number,
 ): T | undefined {
@@ -147,10 +154,18 @@ function overviewOf<T extends TopicWork>(
     .filter(({ belonging }) => belonging >= minBelonging)
     .map((work) => {
       const covered = referencesOf(graph, work.paper).filter((cited) => key.has(cited)).length / key.size;
-      return { work, score: work.belonging ** 2 * (covered + work.citedBy / mostCited) };
+      const cited = work.citedBy / mostCited;
+      // Labels say what a paper is about, whatever its title has.
+      if (topic.isCurated) return { work, fit: 2 * work.belonging ** 2 * (covered + cited), covered: 0 };
+      return { work, fit: cited + focusOf(topic, work.paper), covered };
     })
-    .sort((a, b) => b.score - a.score);
-  return (scored[0]?.score ?? 0) >= minOverviewScore ? scored[0]!.work : undefined;
+    .filter(({ fit }) => fit >= minOverviewFit);
+  return scored.sort((a, b) => b.fit + b.covered - (a.fit + a.covered))[0]?.work;
+}
+
+/** 1 for a title that names the topic alone, less the more it narrows it; 0 for one that lacks it. */
+function focusOf({ titled }: Topic, paper: number): number {
+  return 1 / (1 + (titled.get(paper) ?? Number.POSITIVE_INFINITY));
 }
 
 /** Finds the work at the topic's edge that most of its papers cite: why agreement is impossible, for consensus. */
@@ -191,7 +206,10 @@ function developmentsAfter<T extends TopicWork>(
     .sort((a, b) => b.citedBy * Math.sqrt(b.belonging) - a.citedBy * Math.sqrt(a.belonging));
 }
 
-/** Finds a paper of the topic's last years that is well cited and continues from the key works; none if one of those is as new. */
+/**
+ * Finds a paper of the topic's last years that has it in its title, continues from several key works, and is no mere application:
+ * the topic's papers cite it, or its title has nothing else. None if a key work is as new.
+ */
 function recentPaper<T extends TopicWork>(
   graph: CitationGraph,
   facts: PaperFacts,
@@ -200,13 +218,16 @@ function recentPaper<T extends TopicWork>(
   limit: number,
 ): T | undefined {
   const yearOf = ({ paper }: T): number => graph.years[paper]!;
-  const own = ranked.filter(({ paper }) => !isStub(graph, paper) && (topic.members.get(paper) ?? 0) >= 0.5);
+  const own = ranked.filter(({ paper }) => !isStub(graph, paper) && topic.titled.has(paper));
   const since = Math.max(unknownYear, ...own.map(yearOf)) - recentYears;
   const key = ranked.slice(0, limit);
   if (key.slice(0, -1).some((work) => yearOf(work) > since)) return undefined;
-  const scoreOf = ({ paper }: T): number => {
-    const continued = key.filter((work) => referencesOf(graph, paper).includes(work.paper)).length;
-    return topic.members.get(paper)! * (Math.log2(2 + renown(graph, facts, paper)) + Math.log2(1 + continued));
-  };
-  return own.filter((work) => yearOf(work) > since).sort((a, b) => scoreOf(b) - scoreOf(a))[0];
+  const scored = own
+    .filter((work) => yearOf(work) > since && (work.citedBy > 1 || focusOf(topic, work.paper) === 1))
+    .map((work) => {
+      const continued = key.filter(({ paper }) => referencesOf(graph, work.paper).includes(paper)).length;
+      const fit = continued * focusOf(topic, work.paper) * (facts.surveys.has(work.paper) ? 2 : 1);
+      return { work, fit, score: fit * Math.log2(2 + renown(graph, facts, work.paper)) };
+    });
+  return scored.filter(({ fit }) => fit >= 1).sort((a, b) => b.score - a.score)[0]?.work;
 }

@@ -5,11 +5,13 @@
  * terms (Metzler and Croft, "A Markov Random Field Model for Term Dependencies", 2005).
  */
 
-import { topicWords } from '../../model/words.ts';
+import { stopWords, topicWords } from '../../model/words.ts';
 import { type CitationGraph, isStub, referencesOf } from '../arrays/citation-graph.ts';
 import { type PaperWeight, type WeightSums, withSums } from '../arrays/weighted-papers.ts';
 import { type FoundTerms, findTerms, type Postings } from './find-terms.ts';
+import { spelledOut } from './long-forms.ts';
 import type { PaperTexts } from './paper-texts.ts';
+import { termOf } from './terms.ts';
 
 export interface WordMatch {
   readonly words: readonly string[];
@@ -18,6 +20,10 @@ export interface WordMatch {
   readonly ranked: readonly PaperWeight[];
   /** For each of them, the share of the words that it has. Rare words count more. */
   readonly coverage: ReadonlyMap<number, number>;
+  /** Whether a paper that lacks some of the words may still be on the topic. */
+  readonly isNear: (paper: number) => boolean;
+  /** The papers with all words in their title, each with the number of its words that narrow the topic. */
+  readonly titled: ReadonlyMap<number, number>;
   /** The share of all records that have every word. */
   readonly breadth: number;
 }
@@ -29,6 +35,16 @@ const headWeight = 3;
 const pairWeight = 0.5;
 const maxWords = 24;
 const genreWords = /^(?:survey|review|overview|introduction|comprehensive|systematic|literature)s?$/;
+/** Words of a title that do not narrow its topic. */
+const generalTerms = new Set(
+  [
+    ...stopWords,
+    ...topicWords(`advances art challenges comprehensive critical current directions evidence future guide
+    handbook literature meta past present principles progress recent state systematic trends tutorial update`),
+  ].map(termOf),
+);
+/** A paper with only some words of a name must have this share of them. */
+const minCoverage = 0.5;
 const maxRanked = 1000;
 /** Papers of a word whose references are looked at. */
 const sampleSize = 1000;
@@ -36,8 +52,8 @@ const sampleSize = 1000;
 const assumedCitations = 5;
 
 export function matchWords(graph: CitationGraph, texts: PaperTexts, text: string): WordMatch {
-  const words = wordsToMatch(text);
-  const found = findTerms(texts, words);
+  const { words, acronyms } = spelledOut(texts, wordsToMatch(text));
+  const found = findTerms(texts, words, acronyms);
   const corpus = corpusOf(graph, texts);
   const rarityOf = ({ papers }: Postings): number => {
     const count = countRecords(graph, papers);
@@ -55,17 +71,27 @@ export function matchWords(graph: CitationGraph, texts: PaperTexts, text: string
     return scores.heaviest(graph, maxRanked);
   });
   const [, best] = scored.find(([paper]) => !isStub(graph, paper)) ?? scored[0] ?? [0, 1];
+  // Any word of a description may be the field's own, but one with an acronym is a fixed term.
+  const isName = found.phrase.papers.length > 0 || words.length <= 3;
+  const isFixed = acronyms.some(({ first, last }) => last - first + 1 === words.length);
+  const halves = isName && !isFixed ? halvesOf(found) : [];
   return withSums(graph, (covered) => {
     const total = rarities.reduce((sum, rarity) => sum + rarity, 0);
     for (const [at, { papers }] of found.words.entries()) {
       for (const paper of papers) covered.add(paper, rarities[at]! / total);
     }
     const complete = covered.papers.filter((paper) => covered.weights[paper]! > 0.999);
+    const coverage = new Map(scored.map(([paper]) => [paper, covered.weights[paper]!]));
     return {
       words,
       found,
       ranked: scored.map(([paper, score]) => [paper, Math.min(1, score / best)]),
-      coverage: new Map(scored.map(([paper]) => [paper, covered.weights[paper]!])),
+      coverage,
+      isNear: (paper) =>
+        !isName || (!isFixed && halves.every((half) => half.has(paper)) && coverage.get(paper)! >= minCoverage),
+      titled: new Map(
+        common(found.words.map(({ titled }) => titled)).map((paper) => [paper, narrowing(texts, found, paper)]),
+      ),
       breadth: countRecords(graph, complete) / corpus.records,
     };
   });
@@ -73,7 +99,32 @@ export function matchWords(graph: CitationGraph, texts: PaperTexts, text: string
 
 /** Returns every paper whose title, keywords and abstract have all words of a text, ascending. */
 export function papersWithAllWords(texts: PaperTexts, text: string): number[] {
-  const [first = [], ...others] = findTerms(texts, wordsToMatch(text)).words.map(({ papers }) => papers);
+  const { words, acronyms } = spelledOut(texts, wordsToMatch(text));
+  return common(findTerms(texts, words, acronyms).words.map(({ papers }) => papers));
+}
+
+/**
+ * Cuts a name where its words are least often neighbours, and returns the papers that have a word of each half. A paper on
+ * "multimodal learning" is near "multimodal | machine learning", and one on "machine learning" is not.
+ */
+function halvesOf({ words, pairs }: FoundTerms): Set<number>[] {
+  const bonds = pairs.map(
+    ({ papers }, at) => papers.length / (1 + Math.min(words[at]!.papers.length, words[at + 1]!.papers.length)),
+  );
+  const cut = 1 + bonds.indexOf(Math.min(...bonds));
+  return [words.slice(0, cut), words.slice(cut)].map((half) => new Set(half.flatMap(({ papers }) => papers)));
+}
+
+function narrowing(
+  { terms: { offsets, targets }, headLengths }: PaperTexts,
+  { terms }: FoundTerms,
+  paper: number,
+): number {
+  const head = [...targets.subarray(offsets[paper], offsets[paper]! + headLengths[paper]!), 0];
+  return head.slice(0, head.indexOf(0)).filter((term) => !terms.has(term) && !generalTerms.has(term)).length;
+}
+
+function common([first = [], ...others]: readonly number[][]): number[] {
   return others.reduce((left, papers) => {
     const having = new Set(papers);
     return left.filter((paper) => having.has(paper));

@@ -3,9 +3,11 @@
  * the rows finds words and phrases alike, and a change of the graph only copies rows.
  */
 
-import { topicWords } from '../../model/words.ts';
+import { acronymsIn } from '../../model/acronyms.ts';
+import { singular, stem, topicWords } from '../../model/words.ts';
 import type { CompressedRows } from '../arrays/compressed-rows.ts';
 import { growingUint32 } from '../arrays/growing-arrays.ts';
+import { NameCollector, type NameIndex } from '../facts/name-index.ts';
 import { termOf } from './terms.ts';
 
 export interface PaperTexts {
@@ -13,6 +15,8 @@ export interface PaperTexts {
   readonly terms: CompressedRows;
   /** How many entries at the start of each row are from the title and the keywords. */
   readonly headLengths: Uint8Array;
+  /** The acronyms that each paper defines: see `definitionNames`. */
+  readonly acronyms: NameIndex;
 }
 
 const maxHeadLength = 255;
@@ -22,6 +26,7 @@ const maxAbstractLetters = 4000;
 /** Takes papers in any order, each once. */
 export class PaperTextsCollector {
   readonly #terms = growingUint32();
+  readonly #acronyms = new NameCollector();
   readonly #starts: Uint32Array;
   readonly #lengths: Uint16Array;
   readonly #headLengths: Uint8Array;
@@ -39,6 +44,7 @@ export class PaperTextsCollector {
     for (const head of heads) this.#push(head, start, maxHeadLength);
     this.#headLengths[paper] = this.#terms.length - start;
     this.#push(abstract.slice(0, maxAbstractLetters), start, 0xffff);
+    this.#acronyms.add(paper, definitionNames([...heads, abstract.slice(0, maxAbstractLetters)]));
     this.#starts[paper] = start;
     this.#lengths[paper] = this.#terms.length - start;
   }
@@ -64,6 +70,24 @@ export class PaperTextsCollector {
       for (let at = 0; at < this.#lengths[paper]!; at++) targets[size++] = collected[start + at]!;
       offsets[paper + 1] = size;
     }
-    return { terms: { offsets, targets }, headLengths: this.#headLengths };
+    return {
+      terms: { offsets, targets },
+      headLengths: this.#headLengths,
+      acronyms: this.#acronyms.finish(this.#starts.length),
+    };
   }
+}
+
+/** Names each definition once to look up the acronym, and once to look up the long form. */
+function definitionNames(texts: readonly string[]): string[] {
+  const names = texts.flatMap(acronymsIn).flatMap(({ short, long }) => {
+    const words = topicWords(long);
+    return [`${singular(short)} for ${words.join(' ')}`, `${longFormKey(words)} as ${singular(short)}`];
+  });
+  return [...new Set(names)];
+}
+
+/** The same for "post-traumatic stress disorders" and "posttraumatic stress disorder". Only some stems lose a final "e". */
+export function longFormKey(words: readonly string[]): string {
+  return words.map(stem).join('').replaceAll('e', '');
 }

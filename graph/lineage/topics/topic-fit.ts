@@ -21,9 +21,6 @@ const minMentions = [3, 2, 1] as const;
 /** Shares of the words that the best paper and the third best must have. */
 const minCoverage = { best: 0.7, third: 0.6, near: 0.45 } as const;
 
-/** A topic with fewer papers than this is thin. */
-export const minOnTopic = 5;
-
 export function topicFit(graph: CitationGraph, match: WordMatch): TopicFit {
   const { words, pairs, phrase } = match.found;
   const mentions = countMentions(graph, phrase);

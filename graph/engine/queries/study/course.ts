@@ -193,5 +193,5 @@ function stageFor(
     const shared = words.filter((word) => papers.some((paper) => titleHas(titles.ofPaper, paper, word)));
     return shared.reduce((sum, word) => sum + titles.rarities[word]! ** 2, 1) / (1 + materials.length) ** 2;
   });
-  return stages.findLast(({ title = '' }) => section.includes(title)) ?? stages[scores.indexOf(Math.max(...scores))];
+  return stages.findLast(({ title }) => section.includes(title)) ?? stages[scores.indexOf(Math.max(...scores))];
 }

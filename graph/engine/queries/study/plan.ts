@@ -10,14 +10,7 @@ import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { withFoundations } from '../../../lineage/study/paper-foundations.ts';
 import { planTree, stageTrees } from '../../../lineage/study/plan-tree.ts';
 import { papersBeforeGoal, type StudyPaper } from '../../../lineage/study/study-choice.ts';
-import {
-  hasKnownLength,
-  isConsulted,
-  isNeeded,
-  studyHours,
-  studyOrder,
-  studyStages,
-} from '../../../lineage/study/study-order.ts';
+import { hasKnownLength, isConsulted, isNeeded, studyHours } from '../../../lineage/study/study-order.ts';
 import { affordable, evenWeeks, type StudyTime, studyWeeks } from '../../../lineage/study/study-weeks.ts';
 import { ofTopic, papersOfTopic, type TopicOptions } from '../../../lineage/study/topic-choice.ts';
 import { labelOf } from '../../../model/paper-label.ts';
@@ -33,7 +26,7 @@ import { companionsOf, listedPapers } from '../../papers/listed-papers.ts';
 import { NumberedPapers } from '../../papers/numbered-papers.ts';
 import { courseFor } from './course.ts';
 import { PlanOrigins } from './plan-origins.ts';
-import { stageTitles, type TopicQuestions } from './stage-titles.ts';
+import { stagesOf, type TopicQuestions } from './stage-titles.ts';
 import type { StudyWishes, Syllabus, SyllabusStage } from './syllabus.ts';
 import { StudyReasons } from './why-study.ts';
 
@@ -58,8 +51,6 @@ export interface PlanHelp {
   readonly questions?: TopicQuestions | undefined;
 }
 
-const maxStages = 3;
-
 /** A paper's number, a talk or an article. */
 type Item = number | Material;
 
@@ -68,7 +59,7 @@ export async function planFor(
   store: GraphStore,
   loaded: LoadedGraph,
   query: PlanQuery,
-  { systems = [], questions }: PlanHelp = {},
+  help: PlanHelp = {},
 ): Promise<Plan> {
   const { graph } = loaded;
   const facts = await loaded.facts([]);
@@ -76,9 +67,8 @@ export async function planFor(
   const isCourse = query.of.kind === 'section' && wishes.topic.members.size > 1;
   const { goal, chosen, left, stages } = isCourse
     ? await courseFor(store, loaded, nameVariants(query.of.text)[0]!.text, wishes)
-    : syllabusFor(graph, facts, wishes, systems);
-  const all = goal === null ? stages : [...stages, { papers: [goal], materials: [] }];
-  const whole = all.flatMap((stage) => stage.papers);
+    : syllabusFor(graph, facts, wishes, help);
+  const whole = [...stages.flatMap((stage) => stage.papers), ...(goal === null ? [] : [goal])];
   const tree = isCourse
     ? stageTrees(
         graph,
@@ -90,18 +80,8 @@ export async function planFor(
   const origins = await PlanOrigins.load(store, { graph, facts, papers, tree });
   const reasons = await StudyReasons.load(store, papers, facts, { goal, chosen, topic: wishes.topic });
   const needs = needsWithin(graph, facts, whole);
-  const untitled = stages.filter(({ title }) => title === undefined);
-  const topic = query.of.kind === 'topic' ? nameVariants(query.of.text)[0]!.text : undefined;
-  const found = await stageTitles(
-    store,
-    loaded,
-    facts,
-    untitled.map((stage) => stage.papers),
-    questions,
-    topic,
-  );
-  const titles = stages.map((stage) => stage.title ?? found[untitled.indexOf(stage)]!);
-  if (goal !== null) titles.push(labelOf(papers.paper(goal)));
+  const all =
+    goal === null ? stages : [...stages, { title: labelOf(papers.paper(goal)), papers: [goal], materials: [] }];
 
   const hoursOf = (item: Item): number => (typeof item === 'number' ? studyHours(facts, item) : item.hours);
   const items = all.flatMap((stage) => [...stage.materials, ...stage.papers]);
@@ -120,8 +100,8 @@ export async function planFor(
     listed: wishes.listed.has(paper),
     companions: await companionsOf(store, loaded, paper),
   });
-  const toStage = async ({ materials, papers: own }: SyllabusStage, at: number) => ({
-    title: titles[at]!,
+  const toStage = async ({ title, materials, papers: own }: SyllabusStage) => ({
+    title,
     ...(materials.length === 0 ? {} : { materials: materials.map((material) => withWeek(material, weeks)) }),
     papers: await Promise.all(own.map(toEntry)),
   });
@@ -166,7 +146,7 @@ function syllabusFor(
   graph: CitationGraph,
   facts: PaperFacts,
   { topic, known, included, skipped, listed, time, more }: StudyWishes,
-  systems: readonly System[],
+  { systems = [], questions }: PlanHelp,
 ): Syllabus {
   const goal = onlyPaper(topic);
   const counts = systemsByPaper(systems);
@@ -184,15 +164,8 @@ function syllabusFor(
   );
   const chosen: StudyPaper[] = [...named.map((paper) => ({ paper, worth: 0 })), ...fitting.chosen];
   // Labelled papers have levels of difficulty, which place an overview better.
-  const partOf = ({ part }: StudyPaper) => (topic.isCurated ? undefined : part);
-  const papersOf = (part: StudyPaper['part']): number[] =>
-    chosen.flatMap((each) => (partOf(each) === part ? each.paper : []));
-  const middle = studyStages(graph, facts, studyOrder(graph, facts, papersOf(undefined)), maxStages);
-  const stages = [
-    { title: 'An overview to begin with', papers: papersOf('overview') },
-    ...middle.map((papers) => ({ papers })),
-    { title: 'Where it stands now', papers: papersOf('recent') },
-  ].flatMap((stage) => (stage.papers.length === 0 ? [] : { ...stage, materials: [] }));
+  const placed = topic.isCurated ? chosen.map(({ part: _, ...paper }) => paper) : chosen;
+  const stages = stagesOf(graph, facts, placed, { goal, isCurated: topic.isCurated }, questions);
   return { goal, chosen, left: fitting.left.map(({ paper }) => paper), stages };
 }
 

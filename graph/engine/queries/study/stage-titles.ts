@@ -1,73 +1,75 @@
-/** Names the stages of a plan by what their papers are about. */
+/** Divides the papers of a plan into named stages: by their topics where they are labelled, as in the demo, else by their roles. */
 
-import type { CitationGraph } from '../../../lineage/arrays/citation-graph.ts';
-import { isStub, unknownYear } from '../../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, unknownYear } from '../../../lineage/arrays/citation-graph.ts';
 import { namesOfPaper } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
-import type { GraphStore } from '../../../store/graph-store.ts';
-import type { LoadedGraph } from '../../memory/loaded-graph.ts';
-import { type GroupName, groupNames, headingOf } from '../clusters/group-names.ts';
+import type { StudyPaper } from '../../../lineage/study/study-choice.ts';
+import { studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
+import type { Topic } from '../../../lineage/topics/topic.ts';
+import { headingOf } from '../clusters/group-names.ts';
+import type { Syllabus, SyllabusStage } from './syllabus.ts';
 
 /** What a stage on a topic answers, by topic: the second question is for a second stage on the same. */
 export type TopicQuestions = Readonly<Record<string, readonly string[]>>;
 
-/** A name fits a paper from here on. A work without a record is known only by its citers, which seldom all use one phrase. */
-const minFit = { record: 0.3, stub: 0.12 } as const;
+type Stage = readonly [title: string, papers: readonly number[]];
 
-/**
- * Returns a different title for each stage: from the topics in notes if the papers have them, else as any group is named.
- * @param topic the words of a plan for a topic
- */
-export async function stageTitles(
-  store: GraphStore,
-  loaded: LoadedGraph,
+const maxStages = 3;
+/** The overview and the most cited works together. */
+const firstPapers = 3;
+/** A paper's immediate predecessors are at most so many years older. */
+const nearYears = 5;
+
+/** The goal is in no stage. */
+export function stagesOf(
+  graph: CitationGraph,
   facts: PaperFacts,
-  stages: readonly (readonly number[])[],
+  chosen: readonly StudyPaper[],
+  { goal, isCurated }: Pick<Syllabus, 'goal'> & Pick<Topic, 'isCurated'>,
   questions: TopicQuestions = {},
-  topic?: string,
-): Promise<string[]> {
-  const { graph } = loaded;
-  const main = mostFrequent(stages.flat(), (paper) => namesOfPaper(facts.topics, paper).slice(0, 1));
-  const titles =
-    areCurated(facts, stages.flat()) || Object.hasOwn(questions, main ?? '')
-      ? byTopics(facts, stages, graph, questions)
-      : await byPhrases(store, loaded, facts, stages, topic);
-  return titles.map((title, at) => {
-    const earlier = titles.slice(0, at).filter((other) => other === title).length;
-    return earlier === 0 ? title : `${title}, part ${earlier + 1}`;
-  });
-}
-
-/** A stage has a name of its own only if that fits half of its papers. Else it is named by its place in the subject of the plan. */
-async function byPhrases(
-  store: GraphStore,
-  loaded: LoadedGraph,
-  facts: PaperFacts,
-  stages: readonly (readonly number[])[],
-  topic: string | undefined,
-): Promise<string[]> {
-  const { graph } = loaded;
-  const isFitting = ({ terms, fits }: GroupName): boolean => {
-    const fitting = [...fits].filter(([paper, fit]) => fit >= minFit[isStub(graph, paper) ? 'stub' : 'record']).length;
-    return terms.length > 0 && fitting >= Math.max(Math.min(2, fits.size), fits.size / 2);
+): SyllabusStage[] {
+  const inPart = (part: StudyPaper['part']): number[] =>
+    chosen.flatMap((each) => (each.part === part ? each.paper : []));
+  // Papers are numbered by time.
+  const order = inPart(undefined).sort((a, b) => a - b);
+  const splitAt = (year: number, papers: readonly number[], before: string, after: string): Stage[] => [
+    [before, papers.filter((paper) => graph.years[paper]! < year)],
+    [after, papers.filter((paper) => graph.years[paper]! >= year)],
+  ];
+  const middle = (): Stage[] => {
+    const main = mostFrequent(order, (paper) => namesOfPaper(facts.topics, paper).slice(0, 1));
+    if (isCurated && (areCurated(facts, order) || Object.hasOwn(questions, main ?? ''))) {
+      const stages = studyStages(graph, facts, studyOrder(graph, facts, inPart(undefined)), maxStages);
+      return stageTitles(facts, stages, graph, questions).map((title, at) => [title, stages[at]!]);
+    }
+    if (goal !== null)
+      return splitAt(graph.years[goal]! - nearYears, order, 'Foundations', 'Its immediate predecessors');
+    const mostCited = chosen
+      .filter(({ part, citedBy = 0 }) => part === undefined && citedBy > 1)
+      .sort((a, b) => b.citedBy! - a.citedBy!)
+      .slice(0, firstPapers - inPart('overview').length)
+      .map(({ paper }) => paper);
+    const first = order.filter((paper) => mostCited.includes(paper));
+    if (first.length === 0) return [['In order of time', order]];
+    const others = order.filter((paper) => !first.includes(paper));
+    return [
+      ['The most cited works', first],
+      ...splitAt(graph.years[first[0]!]!, others, 'Earlier work', 'Further developments'),
+    ];
   };
-  const names = await groupNames(store, loaded, facts, stages, { maxJoined: 1 });
-  const needsSubject = topic === undefined && !names.every(isFitting);
-  const ofAll = needsSubject ? await groupNames(store, loaded, facts, [stages.flat()], { maxJoined: 1 }) : [];
-  const subject = topic ?? ofAll.find(isFitting)?.terms[0];
-  return names.map((name, at) => {
-    if (isFitting(name)) return headingOf(name.terms);
-    const years = yearsOf(graph, stages[at]!);
-    if (at === 0) return subject === undefined ? `Foundations, ${years}` : `Foundations of ${subject}`;
-    return `${headingOf([subject ?? 'Developments'])}, ${years}`;
-  });
+  const stages: Stage[] = [
+    ['An overview to begin with', inPart('overview')],
+    ...middle(),
+    ['A recent paper', inPart('recent')],
+  ];
+  return stages.flatMap(([title, papers]) => (papers.length === 0 ? [] : { title, papers, materials: [] }));
 }
 
 /**
  * Where most papers of a stage are on one topic, which is that of the whole plan if it has one, its name is a question that such papers
  * answer; once these are used up, what is newer. Else the topics that cover most of its papers. Without topics: the years.
  */
-function byTopics(
+export function stageTitles(
   facts: Pick<PaperFacts, 'topics'>,
   stages: readonly (readonly number[])[],
   graph: CitationGraph,
@@ -77,18 +79,22 @@ function byTopics(
   const all = stages.flat();
   const common = topicsOf(all[0] ?? -1).find((topic) => all.every((paper) => topicsOf(paper).includes(topic)));
   const taken = new Set<string>();
-  return stages.map((stage) => {
+  const titles = stages.map((stage) => {
     const years = yearsOf(graph, stage);
     const most = common ?? mostFrequent(stage, topicsOf);
     const others = stage.filter((paper) => most !== undefined && !topicsOf(paper).includes(most));
     const isOnOne = others.length < stage.length / 2;
     const answered = most !== undefined && isOnOne ? questions[most] : undefined;
     const topics = headingOf([most, mostFrequent(others, topicsOf)].filter((each) => each !== undefined));
-    const titles = answered === undefined ? [topics] : [...answered, `Newer work on ${most}`];
-    const title = [...titles, `${topics}, ${years}`].find((each) => !taken.has(each));
+    const names = answered === undefined ? [topics] : [...answered, `Newer work on ${most}`];
+    const title = [...names, `${topics}, ${years}`].find((each) => !taken.has(each));
     if (topics === '' || title === undefined) return years;
     taken.add(title);
     return title;
+  });
+  return titles.map((title, at) => {
+    const earlier = titles.slice(0, at).filter((other) => other === title).length;
+    return earlier === 0 ? title : `${title}, part ${earlier + 1}`;
   });
 }
 

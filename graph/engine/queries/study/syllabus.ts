@@ -14,8 +14,7 @@ export interface Syllabus {
 }
 
 export interface SyllabusStage {
-  /** Absent: named after its papers. */
-  readonly title?: string;
+  readonly title: string;
   readonly papers: readonly number[];
   readonly materials: Material[];
 }

@@ -97,11 +97,11 @@ describe('a topic', () => {
 });
 
 describe("a topic's plan", () => {
-  it('begins with a book to consult, gives its founding work with a count, and ends with a recent paper', async () => {
+  it('begins with a book to consult, gives its founding work with a count, and has no recent paper that only applies it', async () => {
     const rows = await planOf('SECR');
     expect(rows[0]).toMatchObject({ paper: { id: 'x:Royle' }, consult: true, hours: 2 });
     expect(rows[1]).toMatchObject({ paper: { id: 'x:Efford' }, why: "Cited by 20 of the topic's 20 papers." });
-    expect(rows.at(-1).paper.year).toBeGreaterThan(2015);
+    expect(rows.map(({ why }) => why).join()).not.toContain('recent');
   });
 
   it('leaves out tools and the classics of other topics', async () => {

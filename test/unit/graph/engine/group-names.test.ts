@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { GraphHolder } from '../../../../graph/engine/memory/graph-holder.ts';
 import { groupNames, headingOf } from '../../../../graph/engine/queries/clusters/group-names.ts';
-import { stageTitles } from '../../../../graph/engine/queries/study/stage-titles.ts';
-import { citation, storedPaper } from '../../../support/store-fixtures.ts';
+import { storedPaper } from '../../../support/store-fixtures.ts';
 import { storeWith } from './small-graph.ts';
 
 /** Each group is a list of titles, or of fields. The other papers are the rest of the field. */
@@ -54,24 +53,4 @@ it.each([
   [['mRNA vaccines'], 'mRNA vaccines'],
 ])('writes %j as the heading "%s"', (terms, heading) => {
   expect(headingOf(terms)).toBe(heading);
-});
-
-describe('the title of a stage without notes', () => {
-  const mixed = ['Polar factorization', 'Convex potentials', 'Fluid mechanics'];
-
-  it('is a phrase only if that fits half of its papers', async () => {
-    const field = await fieldOf([mixed, many(3, 'Gradient flows'), ['Ricci curvature', 'Traffic jams', 'Sandpiles']]);
-    expect(await stageTitles(...field, {}, 'optimal transport')).toEqual([
-      'Foundations of optimal transport',
-      'Gradient flows',
-      'Optimal transport, 2020 to 2022',
-    ]);
-  });
-
-  it('comes from the citing papers where its works have no titles', async () => {
-    const works = ['Lee', 'Kim'].map((name) => ({ title: `${name} 1980`, status: 'stub', titleStatus: 'missing' }));
-    const citations = [0, 1, 2].flatMap((at) => ['x:0-0', 'x:0-1'].map((cited) => citation(`x:2-${at}`, cited)));
-    const field = await fieldOf([works, logic], [...many(3, 'Camera traps'), ...many(9, 'Other things')], citations);
-    expect(await stageTitles(...field)).toEqual(['Camera traps', 'Modal logic']);
-  });
 });

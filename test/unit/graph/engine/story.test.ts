@@ -38,12 +38,14 @@ describe('a story', () => {
     expect(answer.papers.map(({ year }) => year)).toEqual([1980, 1985, 1990, 2000]);
   });
 
-  it('is empty where no citation joins the papers', async () => {
+  it('is the key works in order of time where no citation joins them', async () => {
     const engine = await engineOn(grafting.map((paper) => ({ ...paper, cites: [] })));
-    expect((await asked(engine, 'the story of grafting')).answer).toMatchObject({ papers: [], main: [], among: 4 });
+    const { papers, ...story } = (await asked(engine, 'the story of grafting')).answer;
+    expect(story).toMatchObject({ main: [], steps: [], among: 4 });
+    expect(papers.map(({ year }) => year)).toEqual(grafting.map(({ year }) => year).sort());
   });
 
-  it('is a tree of real citations within its limit, with the main path as a chain', async () => {
+  it('is a forest of real citations within its limit, with the main path as a chain', async () => {
     const references = fc.array(fc.uniqueArray(fc.nat(24), { maxLength: 5 }), { minLength: 2, maxLength: 25 });
     await fc.assert(
       fc.asyncProperty(references, fc.integer({ min: 2, max: 14 }), async (rows, limit) => {
@@ -57,7 +59,8 @@ describe('a story', () => {
           await engine.story({ of: (await engine.subjects('the whole field'))[0], limit }),
         );
         expect(story.papers.length).toBeLessThanOrEqual(limit);
-        expect(story.steps).toHaveLength(Math.max(0, story.papers.length - 1));
+        expect(story.papers.length).toBeGreaterThanOrEqual((2 / 3) * Math.min(limit, story.among));
+        expect(story.steps.length).toBeLessThan(story.papers.length);
         for (const { citing, cited } of story.steps)
           expect(papers.find(({ id }) => id === citing).cites).toContain(cited);
         const chain = story.main.slice(1).map((citing, at) => ({ citing, cited: story.main[at] }));

@@ -14,7 +14,9 @@ it('takes the spellings of several sources for one topic', async () => {
     about('d', 'quorums'),
   ];
   const engine = openEngine({ store: await storeWith({ papers }) });
-  expect(await engine.subjects('quorum')).toEqual([{ kind: 'topic', text: 'quorums', papers: ['a', 'b', 'c', 'd'] }]);
+  expect(await engine.subjects('quorum')).toMatchObject([
+    { kind: 'topic', text: 'quorums', papers: ['a', 'b', 'c', 'd'] },
+  ]);
 });
 
 it('prefers a paper to a keyword of the same name', async () => {
