@@ -28,6 +28,7 @@ export const contents: readonly Section[] = [
       { name: 'grow', label: 'Start from one paper' },
       { name: 'pdfs', label: 'Read your PDFs' },
       { name: 'explore-a-field', label: 'Explore a field' },
+      { name: 'page', label: 'Use the page' },
       { name: 'keep', label: 'Keep papers and notes' },
       { name: 'cite-papers', label: 'Collect references' },
       { name: 'maintain-a-list', label: 'Maintain a reading list' },

@@ -140,7 +140,7 @@ export const journeys: readonly Journey[] = [
   {
     name: 'a picture of what is shown',
     async walk(hand, page) {
-      await hand.choose(page.locator('summary', { hasText: 'Share' }));
+      await hand.choose(button(page, 'Share'));
       await hand.choose(button(page, /^Picture/));
     },
     async arrive(_page, _field, saved) {

@@ -18,9 +18,9 @@ import type {
   PaperDetails,
   Answered as ServerAnswered,
 } from '../../graph/index.ts';
-import { type PapersReadApi, papersReadApi } from './papers-read.ts';
+import { papersReadApi } from './papers-read.ts';
 import { besidePage, jsonBody, sender } from './request.ts';
-import { type SavedApi, savedApi } from './saved-client.ts';
+import { savedApi } from './saved-client.ts';
 
 export type {
   Cluster,
@@ -91,51 +91,7 @@ export interface PlanRequest {
   readonly skip?: readonly string[];
 }
 
-export interface Api extends PapersReadApi, SavedApi {
-  stats(signal?: AbortSignal): Promise<Stats>;
-  lists(signal?: AbortSignal): Promise<readonly ListSummary[]>;
-  list(id: string, signal?: AbortSignal): Promise<ListWithEntries>;
-  /** Ids of the demo's lists. */
-  demoLists(signal?: AbortSignal): Promise<readonly string[]>;
-  /** What two reading lists share, and what both lack. */
-  compareLists(of: string, and: string, signal?: AbortSignal): Promise<ComparedLists>;
-  clusters(signal?: AbortSignal): Promise<readonly Cluster[]>;
-  field(limit: number, signal?: AbortSignal): Promise<FieldAnswer>;
-  stemma(question: StemmaQuestion, signal?: AbortSignal): Promise<StemmaAnswer>;
-  search(text: string, limit: number, signal?: AbortSignal): Promise<readonly Paper[]>;
-  /** The question behind some words, without its answer. */
-  understand(text: string, signal?: AbortSignal): Promise<Understood>;
-  /** The answer to a question in words. */
-  ask(text: string, signal?: AbortSignal): Promise<Answered>;
-  paper(id: string, signal?: AbortSignal): Promise<PaperDetails>;
-  /** Several papers, in the given order; of thousands the first 5,000. */
-  papers(ids: readonly string[], signal?: AbortSignal): Promise<readonly Paper[]>;
-  /** The same by year, with all citations among them. */
-  graph(ids: readonly string[], signal?: AbortSignal): Promise<Subgraph>;
-  /** On which papers it leans most, and which lean most on it. */
-  leans(id: string, most: number, signal?: AbortSignal): Promise<Leans>;
-  /** What people run that was built on it. */
-  systems(id: string, signal?: AbortSignal): Promise<SystemsAnswer['items']>;
-  similar(id: string, limit: number, signal?: AbortSignal): Promise<SimilarAnswer>;
-  plan(request: PlanRequest, signal?: AbortSignal): Promise<Plan>;
-  /** The address of the same plan as a file. */
-  planFile(request: PlanRequest, format: 'ics' | 'md' | 'bibtex'): string;
-  /** How one paper led to another; both by name or id. */
-  paths(from: string, to: string, limit: number, signal?: AbortSignal): Promise<PathsAnswer>;
-  /** @param of a name, or the number of a cluster */
-  story(of: string | number, signal?: AbortSignal): Promise<Story>;
-  /** @param query.of a name; empty for the whole graph */
-  mostCited(
-    query: Omit<MostCitedQuery, 'of' | 'only'> & { readonly of: string },
-    signal?: AbortSignal,
-  ): Promise<MostCitedAnswer>;
-  /** @param limit papers in each part of the answer */
-  compare(of: string, and: string, limit: number, signal?: AbortSignal): Promise<Comparison>;
-  /** The text of a BibTeX file. */
-  bibtex(ids: readonly string[], signal?: AbortSignal): Promise<string>;
-  /** A file in any format of `stemma export`. */
-  file(ids: readonly string[], format: string): Promise<Blob>;
-}
+export type Api = Readonly<ReturnType<typeof createApi>>;
 
 export interface Leans {
   readonly references: readonly Neighbour[];
@@ -145,143 +101,94 @@ export interface Leans {
 /** The server takes no more in one request. */
 const mostIds = 5000;
 
-type Parameters = readonly (readonly [string, string | number | null])[];
+/** A list repeats its name; null and undefined are left out. */
+type Parameters = Readonly<Record<string, string | number | boolean | readonly string[] | null | undefined>>;
+type Abort = AbortSignal | null;
 
 /** @param ask `fetch`, or what stands in for it */
-export function createApi(ask: typeof fetch = (...request) => fetch(...request)): Api {
+export function createApi(ask: typeof fetch = (...request) => fetch(...request)) {
   const send = sender(ask);
-  async function get<T>(path: string, parameters: Parameters, signal?: AbortSignal): Promise<T> {
-    const response = await send(address(path, parameters), signal === undefined ? {} : { signal });
-    return (await response.json()) as T;
-  }
-  const post = (path: string, body: unknown, signal?: AbortSignal) =>
-    send(path, { ...jsonBody(body), ...(signal === undefined ? {} : { signal }) });
+  const get = async <T>(path: string, parameters: Parameters, signal: Abort = null): Promise<T> =>
+    (await (await send(address(path, parameters), { signal })).json()) as T;
+  const items = async <T>(...request: [string, Parameters, Abort | undefined]): Promise<readonly T[]> =>
+    (await get<Page<T>>(...request)).items;
+  const post = (path: string, body: unknown, signal: Abort = null) => send(path, { ...jsonBody(body), signal });
   const paperPath = (id: string, rest = '') => `/api/papers/${encodeURIComponent(id)}${rest}`;
-  const graph = async (ids: readonly string[], signal?: AbortSignal) =>
+  /** Several papers by year, with all citations among them; of thousands the first 5,000. */
+  const graph = async (ids: readonly string[], signal?: Abort) =>
     (await (await post('/api/graph', { ids: ids.slice(0, mostIds) }, signal)).json()) as Subgraph;
   return {
+    ...papersReadApi(send),
+    ...savedApi(send),
     graph,
-    stats: (signal) => get('/api/stats', [], signal),
-    lists: async (signal) =>
-      (await get<Page<ListSummary>>('/api/lists', [], signal)).items.filter(({ id }) => !id.startsWith('saved:')),
-    list: (id, signal) => get(`/api/lists/${encodeURIComponent(id)}`, [], signal),
-    demoLists: async (signal) => (await get<{ lists: string[] }>('/api/demo', [], signal)).lists,
-    compareLists: (of, and, signal) =>
-      get(
-        '/api/compare-lists',
-        [
-          ['of', of],
-          ['and', and],
-        ],
-        signal,
-      ),
-    clusters: async (signal) => {
-      const answer = await get<{ clusters: readonly Cluster[] }>('/api/clusters', [['stubs', 'true']], signal);
-      return answer.clusters;
+    stats: (signal?: Abort) => get<Stats>('/api/stats', {}, signal),
+    lists: async (signal?: Abort) =>
+      (await items<ListSummary>('/api/lists', {}, signal)).filter(({ id }) => !id.startsWith('saved:')),
+    list: (id: string, signal?: Abort) => get<ListWithEntries>(`/api/lists/${encodeURIComponent(id)}`, {}, signal),
+    /** Ids of the demo's lists. */
+    demoLists: async (signal?: Abort) => (await get<{ lists: readonly string[] }>('/api/demo', {}, signal)).lists,
+    /** What two reading lists share, and what both lack. */
+    compareLists: (of: string, and: string, signal?: Abort) =>
+      get<ComparedLists>('/api/compare-lists', { of, and }, signal),
+    clusters: async (signal?: Abort) =>
+      (await get<{ clusters: readonly Cluster[] }>('/api/clusters', { stubs: true }, signal)).clusters,
+    field: (limit: number, signal?: Abort) => get<FieldAnswer>('/api/field', { limit }, signal),
+    stemma: ({ ids, direction, depth, from, to, limit, open, passing, about }: StemmaQuestion, signal?: Abort) => {
+      const parameters = { id: ids, direction, depth, from, to, limit, passing: passing || null, about, open };
+      return get<StemmaAnswer>('/api/stemma', parameters, signal);
     },
-    field: (limit, signal) => get('/api/field', [['limit', limit]], signal),
-    stemma: (question, signal) => get('/api/stemma', stemmaParameters(question), signal),
-    search: async (text, limit, signal) => {
-      const parameters: Parameters = [
-        ['q', text],
-        ['limit', limit],
-      ];
-      return (await get<Page<Paper>>('/api/papers', parameters, signal)).items;
-    },
-    understand: (text, signal) => get('/api/understand', [['q', text]], signal),
-    ask: (text, signal) => get('/api/ask', [['q', text]], signal),
-    paper: (id, signal) => get(paperPath(id), [], signal),
-    papers: async (ids, signal) => {
+    search: (q: string, limit: number, signal?: Abort) => items<Paper>('/api/papers', { q, limit }, signal),
+    /** The question behind some words, without its answer. */
+    understand: (q: string, signal?: Abort) => get<Understood>('/api/understand', { q }, signal),
+    /** The answer to a question in words. */
+    ask: (q: string, signal?: Abort) => get<Answered>('/api/ask', { q }, signal),
+    paper: (id: string, signal?: Abort) => get<PaperDetails>(paperPath(id), {}, signal),
+    /** Several papers, in the given order; of thousands the first 5,000. */
+    papers: async (ids: readonly string[], signal?: Abort): Promise<readonly Paper[]> => {
       const { papers } = await graph(ids, signal);
       const places = new Map(ids.map((id, place) => [id, place]));
       return [...papers].sort((a, b) => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0));
     },
-    leans: async (id, most, signal) => {
-      const strongest = (rest: string) => {
-        const parameters: Parameters = [
-          ['order', 'strength'],
-          ['limit', most],
-        ];
-        return get<Page<Neighbour>>(paperPath(id, rest), parameters, signal);
-      };
+    /** On which papers it leans most, and which lean most on it. */
+    leans: async (id: string, limit: number, signal?: Abort): Promise<Leans> => {
+      const strongest = (rest: string) => items<Neighbour>(paperPath(id, rest), { order: 'strength', limit }, signal);
       const [references, citations] = await Promise.all([strongest('/references'), strongest('/citations')]);
-      return { references: references.items, citations: citations.items };
+      return { references, citations };
     },
-    systems: async (id, signal) => (await get<SystemsAnswer>('/api/systems', [['of', id]], signal)).items,
-    similar: (id, limit, signal) => get(paperPath(id, '/similar'), [['limit', limit]], signal),
-    plan: (request, signal) => get('/api/plan', planParameters(request), signal),
-    planFile: (request, format) => besidePage(address('/api/plan', [...planParameters(request), ['format', format]])),
-    paths: (from, to, limit, signal) =>
-      get(
-        '/api/paths',
-        [
-          ['from', from],
-          ['to', to],
-          ['limit', limit],
-        ],
-        signal,
-      ),
-    compare: (of, and, limit, signal) =>
-      get(
-        '/api/compare',
-        [
-          ['of', of],
-          ['and', and],
-          ['limit', limit],
-        ],
-        signal,
-      ),
-    story: (of, signal) => get('/api/story', [[typeof of === 'number' ? 'cluster' : 'of', of]], signal),
-    mostCited: (query, signal) =>
-      get(
-        '/api/most-cited',
-        Object.entries(query).filter(([, value]) => value !== ''),
-        signal,
-      ),
-    ...papersReadApi(send),
-    ...savedApi(send),
-    bibtex: async (ids, signal) => (await post('/api/export', { ids, format: 'bibtex' }, signal)).text(),
-    file: async (ids, format) => (await post('/api/export', { ids, format })).blob(),
+    /** What people run that was built on it. */
+    systems: (of: string, signal?: Abort) => items<SystemsAnswer['items'][number]>('/api/systems', { of }, signal),
+    similar: (id: string, limit: number, signal?: Abort) =>
+      get<SimilarAnswer>(paperPath(id, '/similar'), { limit }, signal),
+    plan: (request: PlanRequest, signal?: Abort) => get<Plan>('/api/plan', planParameters(request), signal),
+    /** The URL of the same plan as a file. */
+    planFile: (request: PlanRequest, format: 'ics' | 'md') =>
+      besidePage(address('/api/plan', { ...planParameters(request), format })),
+    /** How one paper led to another; both by name or id. */
+    paths: (from: string, to: string, limit: number, signal?: Abort) =>
+      get<PathsAnswer>('/api/paths', { from, to, limit }, signal),
+    /** @param limit papers in each part of the answer */
+    compare: (of: string, and: string, limit: number, signal?: Abort) =>
+      get<Comparison>('/api/compare', { of, and, limit }, signal),
+    /** @param of a name, or the number of a cluster */
+    story: (of: string | number, signal?: Abort) =>
+      get<Story>('/api/story', typeof of === 'number' ? { cluster: of } : { of }, signal),
+    /** @param query.of a name; empty for the whole graph */
+    mostCited: (query: Omit<MostCitedQuery, 'of' | 'only'> & { readonly of: string }, signal?: Abort) =>
+      get<MostCitedAnswer>('/api/most-cited', { ...query, of: query.of || null }, signal),
+    /** The text of a BibTeX file. */
+    bibtex: async (ids: readonly string[]) => (await post('/api/export', { ids, format: 'bibtex' })).text(),
+    /** A file in any format of `stemma export`. */
+    file: async (ids: readonly string[], format: string) => (await post('/api/export', { ids, format })).blob(),
   };
 }
 
-function stemmaParameters({
-  ids,
-  direction,
-  depth,
-  from,
-  to,
-  limit,
-  open,
-  passing,
-  about,
-}: StemmaQuestion): Parameters {
-  return [
-    ...ids.map((id) => ['id', id] as const),
-    ['direction', direction],
-    ['depth', depth],
-    ['from', from],
-    ['to', to],
-    ['limit', limit],
-    ['passing', passing ? 'true' : null],
-    ['about', about ?? null],
-    ...open.map((id) => ['open', id] as const),
-  ];
-}
-
-function planParameters({ of, weeks, hours, more, known, include, skip = [] }: PlanRequest): Parameters {
-  return [
-    ['of', of],
-    ['weeks', weeks],
-    ['hours', hours],
-    ['more', more === 0 ? null : more],
-    ...include.map((id) => ['include', id] as const),
-    ...known.map((id) => ['known', id] as const),
-    ...skip.map((id) => ['skip', id] as const),
-  ];
+function planParameters({ of, weeks, hours, more, known, include, skip }: PlanRequest): Parameters {
+  return { of, weeks, hours, more: more || null, include, known, skip };
 }
 
 function address(path: string, parameters: Parameters): string {
-  const given = parameters.flatMap(([name, value]) => (value === null ? [] : [[name, String(value)]]));
+  const given = Object.entries(parameters).flatMap(([name, value]) =>
+    [value ?? []].flat().map((each) => [name, String(each)]),
+  );
   return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`;
 }

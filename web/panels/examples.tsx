@@ -1,6 +1,8 @@
 /** Questions to try, taken from the graph at hand: a newcomer learns from them what can be asked. */
+
 import type { Api, ListSummary, Paper } from '../api/client.ts';
 import { useExplorer } from '../state/context.ts';
+import { Ask } from './links.tsx';
 import { useLoaded } from './use-loaded.ts';
 
 /** The field gives listed papers first; this many leave room beside the demo's. */
@@ -21,7 +23,7 @@ async function ownPapers(api: Api, lists: readonly ListSummary[], abort: AbortSi
 }
 
 export function Examples() {
-  const { api, clusters, lists, examples, actions } = useExplorer();
+  const { api, clusters, lists, examples } = useExplorer();
   const known = clusters.value.flatMap(({ keyPapers }) => keyPapers);
   const key = known.length === 0 ? null : [...known, ...lists.value].map(({ id }) => id).join(' ');
   const [found] = useLoaded(key, async (abort) => {
@@ -37,9 +39,9 @@ export function Examples() {
   return (
     <nav class="examples" aria-label="Questions to try">
       {found.value.value.map(({ says, question }) => (
-        <button key={says} type="button" class="link-button" dir="auto" onClick={() => actions.ask(question)}>
+        <Ask key={says} to={question}>
           {says}
-        </button>
+        </Ask>
       ))}
     </nav>
   );

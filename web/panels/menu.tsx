@@ -1,36 +1,40 @@
 /** A button that opens a small card. Escape, a click elsewhere or leaving it with Tab closes the card. */
-import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
-export function Menu({ label, children }: { readonly label: string; readonly children: ComponentChildren }) {
+interface Props {
+  readonly label: string;
+  /** A function gets the means to close the card. */
+  readonly children: ComponentChildren | ((close: () => void) => ComponentChildren);
+}
+
+export function Menu({ label, children }: Props) {
   const menu = useRef<HTMLDivElement>(null);
-  const isOpen = useSignal(false);
-  useEffect(() => {
-    if (!isOpen.value) return undefined;
+  const [isOpen, setOpen] = useState(false);
+  const close = (): void => {
+    setOpen(false);
+    menu.current?.querySelector('button')?.focus();
+  };
+  useLayoutEffect(() => {
+    if (!isOpen) return undefined;
     const listening = new AbortController();
-    const close = (event: Event): void => {
-      const isEscape = (event as KeyboardEvent).key === 'Escape';
-      if (!isEscape && menu.current!.contains(event.target as Node)) return;
-      isOpen.value = false;
-      if (!isEscape) return;
-      event.stopPropagation();
-      menu.current!.querySelector('button')!.focus();
+    const leave = (event: Event): void => {
+      if ((event as KeyboardEvent).key === 'Escape') {
+        event.stopPropagation();
+        close();
+      } else if (!menu.current!.contains(event.target as Node)) setOpen(false);
     };
     for (const name of ['pointerdown', 'focusin', 'keydown']) {
-      addEventListener(name, close, { capture: true, signal: listening.signal });
+      addEventListener(name, leave, { capture: true, signal: listening.signal });
     }
     return () => listening.abort();
-  }, [isOpen.value]);
-  const toggle = (): void => {
-    isOpen.value = !isOpen.value;
-  };
+  }, [isOpen]);
   return (
     <div ref={menu} class="menu">
-      <button type="button" class="button" aria-expanded={isOpen.value} onClick={toggle}>
+      <button type="button" class="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {label}
       </button>
-      {isOpen.value && <div class="menu-items card">{children}</div>}
+      {isOpen && <div class="menu-items card">{typeof children === 'function' ? children(close) : children}</div>}
     </div>
   );
 }

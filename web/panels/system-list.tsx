@@ -1,7 +1,9 @@
 /** Systems that people run: what each is, and who says that it comes from the subject. */
+
 import type { SystemsAnswer } from '../api/client.ts';
 import { useExplorer } from '../state/context.ts';
 import { webAddress } from '../state/paper-words.ts';
+import { Outside } from './links.tsx';
 
 /** What a system is, and what it takes from where. */
 export function SystemItself({ system }: { readonly system: NonNullable<SystemsAnswer['system']> }) {
@@ -11,11 +13,7 @@ export function SystemItself({ system }: { readonly system: NonNullable<SystemsA
     <section>
       <p dir="auto">
         {what}. {partition !== undefined && `While the network is split: ${partition.why}.`}{' '}
-        {webAddress(url) !== null && (
-          <a href={url!} rel="noreferrer" target="_blank">
-            {name}
-          </a>
-        )}
+        <Outside url={url}>{name}</Outside>
       </p>
       {from.length > 0 && <h3>It comes from</h3>}
       <ul class="systems">
@@ -29,12 +27,7 @@ export function SystemItself({ system }: { readonly system: NonNullable<SystemsA
               <b>{link.name}</b>
             )}{' '}
             <span class="muted" dir="auto">
-              {link.what}.{' '}
-              {webAddress(link.source) !== null && (
-                <a href={link.source} rel="noreferrer" target="_blank">
-                  Source
-                </a>
-              )}
+              {link.what}. <Outside url={link.source}>Source</Outside>
             </span>
           </li>
         ))}
@@ -46,31 +39,17 @@ export function SystemItself({ system }: { readonly system: NonNullable<SystemsA
 export function SystemList({ systems }: { readonly systems: SystemsAnswer['items'] }) {
   return (
     <ul class="systems">
-      {systems.map(({ id, name, year, what, url, from }) => {
-        const source = webAddress(from[0]?.source ?? null);
-        return (
-          <li key={id}>
-            <span>
-              {webAddress(url) === null ? (
-                <b>{name}</b>
-              ) : (
-                <a href={url!} rel="noreferrer" target="_blank">
-                  {name}
-                </a>
-              )}{' '}
-              <span class="muted">{year}</span>
-            </span>
-            <span class="muted" dir="auto">
-              {what}.{' '}
-              {source !== null && (
-                <a href={source} rel="noreferrer" target="_blank">
-                  Source
-                </a>
-              )}
-            </span>
-          </li>
-        );
-      })}
+      {systems.map(({ id, name, year, what, url, from }) => (
+        <li key={id}>
+          <span>
+            {webAddress(url) === null ? <b>{name}</b> : <Outside url={url}>{name}</Outside>}{' '}
+            <span class="muted">{year}</span>
+          </span>
+          <span class="muted" dir="auto">
+            {what}. <Outside url={from[0]?.source ?? null}>Source</Outside>
+          </span>
+        </li>
+      ))}
     </ul>
   );
 }

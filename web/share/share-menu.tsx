@@ -1,13 +1,12 @@
 /** Ways to pass on what is shown: its link, its picture, and one file for people without Stemma. */
 import { useSignal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
 import { Stage } from '../map/stage.tsx';
+import { Menu } from '../panels/menu.tsx';
 import { copyText } from '../panels/tray/hand-over.ts';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
 import { allViews } from '../views/all-views.ts';
 import type { SharedFormat } from './save-shared.ts';
-import './share.css';
 
 const files: readonly (readonly [format: SharedFormat, name: string, use: string])[] = [
   ['png', 'Picture', 'PNG, for slides and documents'],
@@ -19,12 +18,15 @@ const files: readonly (readonly [format: SharedFormat, name: string, use: string
 const isLocal = () => /^(?:localhost|127\.|\[::1\])/.test(location.host);
 
 export function ShareMenu() {
+  return <Menu label="Share">{(close: () => void) => <Ways close={close} />}</Menu>;
+}
+
+function Ways({ close }: { close(): void }) {
   const { api, shown, title, actions } = useExplorer();
-  const menu = useRef<HTMLDetailsElement>(null);
   const isBusy = useSignal(false);
   const failure = useSignal<string | null>(null);
   const now = shown.value;
-  if (now === null) return null;
+  if (now === null) return 'There is no answer to share yet.';
   const isMap = allViews.find(({ kind }) => kind.ask === now.question.ask)?.Picture === (Stage as unknown);
   const give = async (work: () => Promise<void>, done: string) => {
     // A disabled button would lose the focus.
@@ -40,10 +42,6 @@ export function ShareMenu() {
     }
     isBusy.value = false;
   };
-  const close = () => {
-    menu.current!.open = false;
-    menu.current!.querySelector('summary')!.focus();
-  };
   const save = async (format: SharedFormat) => {
     const { saveShared } = await import('./save-shared.ts').catch(() => {
       // Gone with a newer build, on a server that was started again.
@@ -51,48 +49,22 @@ export function ShareMenu() {
     });
     await saveShared(format, { title: title.value, answer: now.answer as Answer }, api);
   };
+  const way = (name: string, use: string, work: () => Promise<void>, done: string) => (
+    <button type="button" class="paper-button" aria-disabled={isBusy.value} onClick={() => give(work, done)}>
+      <b>{name}</b>
+      <br />
+      <small class="muted">{use}</small>
+    </button>
+  );
   return (
-    <details
-      ref={menu}
-      class="share"
-      onKeyDown={(event) => {
-        if (event.key !== 'Escape' || !menu.current!.open) return;
-        event.stopPropagation();
-        close();
-      }}
-      onFocusOut={({ relatedTarget }) => {
-        if (relatedTarget instanceof Node && !menu.current!.contains(relatedTarget)) menu.current!.open = false;
-      }}
-    >
-      <summary class="button">Share</summary>
-      <div class="share-ways card" aria-busy={isBusy.value}>
-        <button
-          type="button"
-          aria-disabled={isBusy.value}
-          onClick={() => give(() => copyText(location.href), 'Link copied.')}
-        >
-          <b>Copy link</b>
-          <small class="muted">{isLocal() ? 'Opens on this machine only' : 'To this very picture'}</small>
-        </button>
-        {files
-          .filter(([format]) => isMap || format !== 'html')
-          .map(([format, name, use]) => (
-            <button
-              key={format}
-              type="button"
-              aria-disabled={isBusy.value}
-              onClick={() => give(() => save(format), `${name} saved.`)}
-            >
-              <b>{name}</b>
-              <small class="muted">{use}</small>
-            </button>
-          ))}
-        {failure.value !== null && (
-          <p class="failure" role="alert">
-            {failure.value}
-          </p>
-        )}
-      </div>
-    </details>
+    <>
+      {way('Copy link', isLocal() ? 'Opens on this machine only' : 'To this very answer', () => copyText(location.href), 'Link copied.')}
+      {files.map(([format, name, use]) => (isMap || format !== 'html') && way(name, use, () => save(format), `${name} saved.`))}
+      {failure.value !== null && (
+        <p class="failure" role="alert">
+          {failure.value}
+        </p>
+      )}
+    </>
   );
 }

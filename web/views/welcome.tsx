@@ -1,5 +1,7 @@
 /** The top of the first screen: for a newcomer what Stemma does, for a returning reader their plan. */
+
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { Ask } from '../panels/links.tsx';
 import { useLoaded } from '../panels/use-loaded.ts';
 import { type PlanQuestion, planKind } from '../questions/plan.ts';
 import { useExplorer } from '../state/context.ts';
@@ -25,7 +27,7 @@ export function Welcome() {
 
 /** Shows nothing if the plan's subject has left the graph. */
 function ContinuePlan({ url }: { readonly url: string }) {
-  const { api, papersRead, actions, questionAt } = useExplorer();
+  const { api, papersRead, questionAt } = useExplorer();
   const question = questionAt(url) as PlanQuestion;
   const [loaded] = useLoaded(url, (abort) => planKind.load(api, question, abort));
   const plan = loaded.value.value;
@@ -34,9 +36,9 @@ function ContinuePlan({ url }: { readonly url: string }) {
   const unread = papers.filter(({ id }) => !papersRead.value.has(id));
   return (
     <p class="continue-plan">
-      <button type="button" class="button is-main" onClick={() => actions.ask(question)}>
+      <Ask class="button is-main" to={question}>
         Continue your plan
-      </button>
+      </Ask>
       <span class="muted" dir="auto">
         {plan.goal.text}: {papers.length - unread.length} of {papers.length} read
         {unread[0] !== undefined && ` · next: ${pictureLabel(unread[0])}`}

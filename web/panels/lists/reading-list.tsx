@@ -1,4 +1,5 @@
 /** A reading list line by line: what was found, what needs the reader, and why. Nothing of a list is left out. */
+
 import { type Signal, useSignal } from '@preact/signals';
 import type { Entry, ListWithEntries } from '../../api/client.ts';
 import { listOf } from '../../questions/list.ts';
@@ -6,6 +7,7 @@ import { planOf } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
 import { webAddress } from '../../state/paper-words.ts';
 import { Choice } from '../choice.tsx';
+import { Ask } from '../links.tsx';
 import { PaperButton } from '../paper-button.tsx';
 import {
   choiceWords,
@@ -29,9 +31,9 @@ export function ReadingList({ list, hasLines }: { readonly list: ListWithEntries
     <div class="list">
       <p class="muted">{listSummaryLine(list)}.</p>
       {list.matched > 2 && (
-        <button type="button" class="button" onClick={() => actions.ask(planOf(`${list.id} (section)`))}>
+        <Ask class="button" to={planOf(`${list.id} (section)`)}>
           Plan a course
-        </button>
+        </Ask>
       )}{' '}
       {open > 0 && (
         <button type="button" class="button" onClick={() => actions.openSettling(list.id)}>

@@ -1,10 +1,12 @@
 /** What the reader does with the open paper (open it, mark it, save it, cite it), and what can be asked about it. */
+
 import type { PaperDetails } from '../../api/client.ts';
 import { networkOf, withExpanded } from '../../questions/network.ts';
 import { useExplorer } from '../../state/context.ts';
 import { identifierLinks, readingAddresses } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { CopyBibtex, Download } from '../copy-bibtex.tsx';
+import { Ask, Outside } from '../links.tsx';
 import { Menu } from '../menu.tsx';
 import { SaveMenu } from '../saved/save-menu.tsx';
 import { ownPdfUrl } from './pdf-links.tsx';
@@ -16,20 +18,13 @@ export function PaperActions({ details }: { readonly details: PaperDetails }) {
   const address = ownPdfUrl(details) ?? readingAddresses(details)[0] ?? identifierLinks(details.identifiers)[0]?.href;
   return (
     <div class="paper-actions button-row">
-      {address !== undefined && (
+      {address === undefined ? (
+        <Outside class="button" url={searchUrl(details)}>
+          Find online
+        </Outside>
+      ) : (
         <a class="button is-main" href={address} rel="noreferrer" target="_blank" title={address}>
           Open
-        </a>
-      )}
-      {address === undefined && (
-        <a
-          class="button"
-          href={searchUrl(details)}
-          rel="noreferrer"
-          target="_blank"
-          title="No link is known: search Google Scholar"
-        >
-          Find online
         </a>
       )}
       {!isSystemId(id) && (
@@ -68,9 +63,9 @@ export function PaperQuestions({ details }: { readonly details: PaperDetails }) 
   return (
     <p class="paper-actions button-row">
       {questions.map(({ says, question }) => (
-        <button key={says} type="button" class="button" onClick={() => actions.ask(question)}>
+        <Ask key={says} class="button" to={question}>
           {says.replace('…', 'it')}
-        </button>
+        </Ask>
       ))}
       <button
         type="button"

@@ -1,6 +1,8 @@
 /** For those who doubt or look further: identifiers, and the work as each source describes it. */
+
 import type { PaperDetails } from '../../api/client.ts';
 import { identifierLinks, readingAddresses, referencesKnown, webAddress } from '../../state/paper-words.ts';
+import { Outside } from '../links.tsx';
 
 export function Record({ details }: { readonly details: PaperDetails }) {
   return (
@@ -19,18 +21,12 @@ function Addresses({ details }: { readonly details: PaperDetails }) {
     <ul class="identifiers">
       {readingAddresses(details).map((address) => (
         <li key={address}>
-          <span class="muted">Text</span>{' '}
-          <a href={address} rel="noreferrer" target="_blank" title={address}>
-            {new URL(address).host}
-          </a>
+          <span class="muted">Text</span> <Outside url={address}>{new URL(address).host}</Outside>
         </li>
       ))}
       {identifierLinks(details.identifiers).map(({ label, text, href }) => (
         <li key={href}>
-          <span class="muted">{label}</span>{' '}
-          <a href={href} rel="noreferrer" target="_blank">
-            {text}
-          </a>
+          <span class="muted">{label}</span> <Outside url={href}>{text}</Outside>
         </li>
       ))}
     </ul>
@@ -49,11 +45,7 @@ function Versions({ details: { versions = [] } }: { readonly details: PaperDetai
             <span class="muted">
               {[venue, year, `by ${source}`, provenance].filter((fact) => fact !== null).join(' · ')}
             </span>
-            {webAddress(url) !== null && (
-              <a href={url!} rel="noreferrer" target="_blank">
-                {new URL(url!).host}
-              </a>
-            )}
+            {webAddress(url) !== null && <Outside url={url}>{new URL(url!).host}</Outside>}
           </li>
         ))}
       </ul>

@@ -1,8 +1,10 @@
 /** The papers that the reader has picked: how many, a collection for them, their BibTeX as file and on the clipboard, their common stemma, their network. */
+
 import { networkOf, withExpanded } from '../../questions/network.ts';
 import { stemmaOf } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
 import { CopyBibtex, Download } from '../copy-bibtex.tsx';
+import { Ask } from '../links.tsx';
 import { SaveMenu } from '../saved/save-menu.tsx';
 
 /** Expanding takes two requests for each paper. */
@@ -22,13 +24,13 @@ export function Tray() {
       <button type="button" class="button tray-more" onClick={() => actions.ask(stemmaOf(selected))}>
         What builds on {selected.length === 1 ? 'it' : 'them'}
       </button>
-      <button type="button" class="button" onClick={() => actions.ask(networkOf(selected))}>
+      <Ask class="button" to={networkOf(selected)}>
         As a network
-      </button>
+      </Ask>
       {expanded !== null && (
-        <button type="button" class="button" onClick={() => actions.ask(expanded)}>
+        <Ask class="button" to={expanded}>
           Add neighbours
-        </button>
+        </Ask>
       )}
       <button type="button" class="button" onClick={() => actions.clearSelection()}>
         Clear

@@ -1,9 +1,11 @@
 /** What to read first of two papers, the two side by side, and the way to all papers of each group. */
+
 import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Comparison } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
@@ -58,9 +60,9 @@ function SecondName({ first, likely }: HalfComparison) {
           <ul class="all-parts">
             {likely.map((paper) => (
               <li key={paper.id}>
-                <button type="button" class="link-button" onClick={() => actions.ask(compareOf(first.id, paper.id))}>
+                <Ask to={compareOf(first.id, paper.id)}>
                   {calledName(first)} and {labels.get(paper.id)}
-                </button>
+                </Ask>
               </li>
             ))}
           </ul>
@@ -118,9 +120,9 @@ function Overview({ question, answer }: ComparedProps) {
         </ol>
         <p class="button-row">
           {last !== undefined && (
-            <button type="button" class="button is-main" onClick={() => actions.ask(planOf(last.paper.id))}>
+            <Ask class="button is-main" to={planOf(last.paper.id)}>
               Make it a plan
-            </button>
+            </Ask>
           )}
           <CopyBibtex ids={toRead.map(({ paper }) => paper.id)} />
         </p>
@@ -133,30 +135,23 @@ function Overview({ question, answer }: ComparedProps) {
             .filter((part) => answer.totals[part] + systemsIn(answer, part).length > 0)
             .map((part) => (
               <li key={part}>
-                <button type="button" class="link-button" onClick={() => actions.ask({ ...question, part })}>
-                  {partTitle(answer, part)}
-                </button>{' '}
+                <Ask to={{ ...question, part }}>{partTitle(answer, part)}</Ask>{' '}
                 <span class="muted">{partTotal(answer, part)}</span>
               </li>
             ))}
         </ul>
-        <button type="button" class="link-button" onClick={() => actions.ask(pathOf(question.of, question.and))}>
-          How one led to the other
-        </button>
+        <Ask to={pathOf(question.of, question.and)}>How one led to the other</Ask>
       </section>
     </>
   );
 }
 
 function WholePart({ question, answer, part }: ComparedProps & { readonly part: Part }) {
-  const { actions } = useExplorer();
   const systems = systemsIn(answer, part);
   const title = partTitle(answer, part);
   return (
     <>
-      <button type="button" class="link-button" onClick={() => actions.ask({ ...question, part: null })}>
-        ← Side by side
-      </button>
+      <Ask to={{ ...question, part: null }}>← Side by side</Ask>
       <h3 class="part-title">
         {title} <span class="muted">{partTotal(answer, part)}</span>
       </h3>

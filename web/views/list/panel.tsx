@@ -1,10 +1,12 @@
 /** Papers of a cluster, a collection, a search, the whole field or an answer; or a reading list line by line. */
+
 import { useSignal } from '@preact/signals';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import { ReadingList } from '../../panels/lists/reading-list.tsx';
 import { RemoveList } from '../../panels/lists/remove-list.tsx';
 import { Opening } from '../../panels/opening.tsx';
@@ -18,7 +20,6 @@ import type { ListAnswer } from '../../questions/load-list.ts';
 import { mostCitedOf } from '../../questions/most-cited.ts';
 import { planOf } from '../../questions/plan.ts';
 import { storyOf } from '../../questions/story.ts';
-import { useExplorer } from '../../state/context.ts';
 import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { whyInTree } from '../../state/why-shown.ts';
@@ -36,7 +37,6 @@ export function why(answer: ListAnswer, id: string): string | null {
 }
 
 export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>) {
-  const { actions } = useExplorer();
   const { name, groups, systems, system, readingList, topic, total = 0 } = answer;
   const ids = [...new Set(groups.flatMap((group) => group.papers.map(({ paper }) => paper.id)))];
   const collection = typeof question.of === 'object' && 'saved' in question.of ? question.of.saved : '';
@@ -52,19 +52,19 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
       <Opening of={answer} />
       <p class="button-row list-actions">
         {topic !== null && (
-          <button type="button" class="button" onClick={() => actions.ask(planOf(topic))}>
+          <Ask class="button" to={planOf(topic)}>
             What to read first
-          </button>
+          </Ask>
         )}
         {topic !== null && (
-          <button type="button" class="button" onClick={() => actions.ask(storyOf(answer.cluster?.number ?? topic))}>
+          <Ask class="button" to={storyOf(answer.cluster?.number ?? topic)}>
             How it developed
-          </button>
+          </Ask>
         )}
         {topic !== null && answer.cluster === undefined && (
-          <button type="button" class="button" onClick={() => actions.ask(mostCitedOf(topic))}>
+          <Ask class="button" to={mostCitedOf(topic)}>
             Most cited
-          </button>
+          </Ask>
         )}
         {ids.length > 0 && isByLine && <CopyBibtex ids={ids} />}
         {ids.length > 0 && isByLine && <SelectAll ids={ids} />}
@@ -86,15 +86,9 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
           <summary>{count(answer.files.length, 'file')}</summary>
           <p class="field-lists">
             {answer.files.map(({ id, title }) => (
-              <button
-                key={id}
-                type="button"
-                class="link-button"
-                dir="auto"
-                onClick={() => actions.ask(listOf({ readingList: id }, question.drawn))}
-              >
+              <Ask key={id} to={listOf({ readingList: id }, question.drawn)}>
                 {title}
-              </button>
+              </Ask>
             ))}
           </p>
         </details>

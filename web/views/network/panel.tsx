@@ -1,8 +1,10 @@
 /** The papers of a network as a list, with its exports. */
+
 import { useMemo } from 'preact/hooks';
 import { Download } from '../../panels/copy-bibtex.tsx';
 import { MissingTitles } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import { answerSize, provisional } from '../../panels/papers/answer-words.ts';
 import { ordered } from '../../panels/papers/list-order.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
@@ -15,7 +17,7 @@ import type { Shown } from '../../state/question.ts';
 const formats = ['graphml', 'gexf', 'csv'] as const;
 
 export function NetworkPanel({ question, answer }: Shown<NetworkQuestion, NetworkAnswer>) {
-  const { title, actions } = useExplorer();
+  const { title } = useExplorer();
   const { of } = question;
   const papers = useMemo(
     () => ordered(answer.papers, 'most cited first').map(({ paper }) => ({ paper, says: null })),
@@ -23,11 +25,7 @@ export function NetworkPanel({ question, answer }: Shown<NetworkQuestion, Networ
   );
   return (
     <>
-      {'ask' in of && (
-        <button type="button" class="link-button" onClick={() => actions.ask(of)}>
-          ← {answer.name}
-        </button>
-      )}
+      {'ask' in of && <Ask to={of}>← {answer.name}</Ask>}
       <Heading>{title.value}</Heading>
       {papers.length === 0 ? (
         <p class="muted">This answer has no papers.</p>
@@ -39,11 +37,7 @@ export function NetworkPanel({ question, answer }: Shown<NetworkQuestion, Networ
           <p>{provisional(answer)}</p>
           <MissingTitles />
           <p>Drag a paper to move it. Double-click it to add its neighbours. Shift-drag selects a box.</p>
-          {question.expanded.length > 0 && (
-            <button type="button" class="link-button" onClick={() => actions.ask({ ...question, expanded: [] })}>
-              Remove the added papers
-            </button>
-          )}
+          {question.expanded.length > 0 && <Ask to={{ ...question, expanded: [] }}>Remove the added papers</Ask>}
         </div>
       )}
       {papers.length > 0 && (

@@ -7,6 +7,7 @@ import type { Paper, PathsAnswer } from '../../api/client.ts';
 import { usePaperColor } from '../../drawing/paper-color.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
@@ -68,12 +69,8 @@ export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
       )}
       <h3 class="next-title">Ask next</h3>
       <p class="ask-next">
-        <button type="button" class="link-button" onClick={() => actions.ask(stemmaOf([older.id]))}>
-          What else builds on {pictureLabel(older)}
-        </button>
-        <button type="button" class="link-button" onClick={() => actions.ask(compareOf(older.id, newer.id))}>
-          What both rest on
-        </button>
+        <Ask to={stemmaOf([older.id])}>What else builds on {pictureLabel(older)}</Ask>
+        <Ask to={compareOf(older.id, newer.id)}>What both rest on</Ask>
       </p>
       <ModelNote papers={answer.papers} />
     </>
@@ -88,7 +85,6 @@ interface WayProps {
 }
 
 function Way({ way, at, answer, labels }: WayProps) {
-  const { actions } = useExplorer();
   const isChosen = chosenWay.value === at;
   const papers = new Map(answer.papers.map((paper) => [paper.id, paper]));
   const last = answer.steps.find(({ citing, cited }) => citing === way.at(-1) && cited === way.at(-2));
@@ -116,9 +112,9 @@ function Way({ way, at, answer, labels }: WayProps) {
             ))}
           </ol>
           <p class="button-row">
-            <button type="button" class="button is-main" onClick={() => actions.ask(planOf(way.at(-1)!))}>
+            <Ask class="button is-main" to={planOf(way.at(-1)!)}>
               What to read before {labels.get(way.at(-1)!)}
-            </button>
+            </Ask>
             <CopyBibtex ids={way} />
             <SelectAll ids={way} />
           </p>

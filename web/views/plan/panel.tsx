@@ -1,4 +1,5 @@
 /** The plan as a sentence whose parts can be changed, how far the reader is, its papers in order, and ways to take it along. */
+
 import { useEffect } from 'preact/hooks';
 import { starsTell } from '../../../graph/layout/picture-labels.ts';
 import { materialInWords } from '../../../graph/model/reasons-in-words.ts';
@@ -6,6 +7,7 @@ import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask, Outside } from '../../panels/links.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import type { ListedPaper } from '../../panels/papers/paper-list.tsx';
@@ -13,7 +15,7 @@ import { WideList } from '../../panels/papers/wide-list.tsx';
 import type { PlanAnswer, PlanQuestion } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
 import { rememberPlan } from '../../state/last-visit.ts';
-import { calledName, webAddress } from '../../state/paper-words.ts';
+import { calledName } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { AddPaper, Choices, useChoice } from './choices.tsx';
 import { inHours, type Material, type PlannedPaper, planProgress, readingPlaces, weeksOf } from './plan-progress.ts';
@@ -47,16 +49,9 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, PlanAnswer>)
           Skip
         </button>
         {companions.slice(0, 2).map(({ url, text, kind }) => (
-          <a
-            key={url}
-            class="quote-link"
-            href={webAddress(url) ?? '#'}
-            target="_blank"
-            rel="noreferrer"
-            tabIndex={tabIndex}
-          >
+          <Outside key={url} class="quote-link" url={url} tabIndex={tabIndex}>
             Easier: {text}, {kind}
-          </a>
+          </Outside>
         ))}
       </>
     ),
@@ -98,10 +93,7 @@ function MaterialRow({ material: { text, url, kind, hours } }: { readonly materi
   return (
     <p class="plan-material">
       <span>
-        <a dir="auto" href={webAddress(url) ?? '#'} target="_blank" rel="noreferrer">
-          {text}
-        </a>{' '}
-        <span class="muted">{materialInWords(kind)}</span>
+        <Outside url={url}>{text}</Outside> <span class="muted">{materialInWords(kind)}</span>
       </span>
       <span class="plan-hours muted">{inHours(hours)}</span>
     </p>
@@ -180,28 +172,18 @@ function Left({ plan: { left } }: { readonly plan: Plan }) {
 const morePapers = 4;
 
 function More({ question, plan }: { readonly question: PlanQuestion; readonly plan: Plan }) {
-  const { actions, papersRead } = useExplorer();
+  const { papersRead } = useExplorer();
   const { more } = question;
   const isWithoutRead = question.isWithoutRead || question.known.length > 0;
   const hasRead = plan.stages.some(({ papers }) => papers.some(({ paper }) => papersRead.value.has(paper.id)));
   return (
     <p class="plan-more">
-      <button type="button" class="link-button" onClick={() => actions.ask({ ...question, more: more + morePapers })}>
-        {morePapers} more papers
-      </button>
-      {more > 0 && (
-        <button type="button" class="link-button" onClick={() => actions.ask({ ...question, more: 0 })}>
-          Only the most important
-        </button>
-      )}
+      <Ask to={{ ...question, more: more + morePapers }}>{morePapers} more papers</Ask>
+      {more > 0 && <Ask to={{ ...question, more: 0 }}>Only the most important</Ask>}
       {(hasRead || isWithoutRead) && (
-        <button
-          type="button"
-          class="link-button"
-          onClick={() => actions.ask({ ...question, known: [], isWithoutRead: !isWithoutRead })}
-        >
+        <Ask to={{ ...question, known: [], isWithoutRead: !isWithoutRead }}>
           {isWithoutRead ? 'Show what I know too' : 'Leave out what I know'}
-        </button>
+        </Ask>
       )}
     </p>
   );

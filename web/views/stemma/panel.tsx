@@ -1,10 +1,12 @@
 /** The question of a family tree with its parts, and its papers as a list, each with its reason. */
+
 import { type Signal, useSignal } from '@preact/signals';
 import { Choice } from '../../panels/choice.tsx';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { FetchCiters, FetchReferences } from '../../panels/growing/fetch-more.tsx';
 import { MissingTitles } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import { answerSize, leftOutAsPassing, partLookedAt, provisional } from '../../panels/papers/answer-words.ts';
 import { type ListOrder, listOrders, ordered } from '../../panels/papers/list-order.ts';
 import { PaperList } from '../../panels/papers/paper-list.tsx';
@@ -12,7 +14,6 @@ import { SelectAll } from '../../panels/papers/select-all.tsx';
 import { Tabs } from '../../panels/tabs.tsx';
 import { mostPapers, type StemmaQuestion, stemmaKind, stemmaOf } from '../../questions/stemma.ts';
 import type { Answer } from '../../state/answer.ts';
-import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { listedInTree } from '../../state/why-shown.ts';
@@ -89,7 +90,6 @@ function Coverage({ question: { way }, answer }: Shown<StemmaQuestion, Answer>) 
 
 /** How many there are, how much of it rests on known reference lists, and whether the whole graph was looked at. */
 function Size({ question, answer, order }: Ordered) {
-  const { actions } = useExplorer();
   const { scope, themes } = answer;
   const known = provisional(answer);
   const ids = answer.papers.map(({ paper }) => paper.id).filter((id) => !isSystemId(id));
@@ -116,9 +116,7 @@ function Size({ question, answer, order }: Ordered) {
       </p>
       <p class="tree-actions">
         {answer.hasThemes && (
-          <button type="button" class="link-button" onClick={() => actions.ask({ ...question, layout })}>
-            {layout === 'themes' ? 'Show by themes' : 'Show as one tree'}
-          </button>
+          <Ask to={{ ...question, layout }}>{layout === 'themes' ? 'Show by themes' : 'Show as one tree'}</Ask>
         )}
         <SelectAll />
         <CopyBibtex ids={ids} isLink about="all papers" />
@@ -138,23 +136,18 @@ function Size({ question, answer, order }: Ordered) {
 }
 
 function InPassing({ question, answer }: Shown<StemmaQuestion, Answer>) {
-  const { actions } = useExplorer();
   const { passing, roots } = question;
   const note = passing ? 'Citations in passing are shown too.' : leftOutAsPassing(answer);
   const toggled = { ...question, passing: !passing, limit: passing ? stemmaOf(roots).limit : mostPapers };
   if (note === null) return null;
   return (
     <p>
-      {note}{' '}
-      <button type="button" class="link-button" onClick={() => actions.ask(toggled)}>
-        {passing ? 'Hide them' : 'Show them'}
-      </button>
+      {note} <Ask to={toggled}>{passing ? 'Hide them' : 'Show them'}</Ask>
     </p>
   );
 }
 
 function Nothing({ question }: { readonly question: StemmaQuestion }) {
-  const { actions } = useExplorer();
   const { from, to, way, about } = question;
   if (about !== '') return <p>No paper of this tree is about “{about}”.</p>;
   const hasYears = from !== null || to !== null;
@@ -166,14 +159,14 @@ function Nothing({ question }: { readonly question: StemmaQuestion }) {
       </p>
       <p class="button-row">
         {hasYears && (
-          <button type="button" class="button" onClick={() => actions.ask({ ...question, from: null, to: null })}>
+          <Ask class="button" to={{ ...question, from: null, to: null }}>
             All years
-          </button>
+          </Ask>
         )}
         {way !== 'both' && (
-          <button type="button" class="button" onClick={() => actions.ask({ ...question, way: 'both' })}>
+          <Ask class="button" to={{ ...question, way: 'both' }}>
             Look both ways
-          </button>
+          </Ask>
         )}
       </p>
     </>

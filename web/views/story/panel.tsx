@@ -1,8 +1,10 @@
 /** The papers of a story in order, and the other stories of the field. */
+
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Story } from '../../api/client.ts';
 import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import { WideList } from '../../panels/papers/wide-list.tsx';
@@ -53,14 +55,9 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
           <h3 class="more">The story of a cluster</h3>
           <p class="chips">
             {others.map((cluster) => (
-              <button
-                key={cluster.number}
-                type="button"
-                class="chip"
-                onClick={() => actions.ask(storyOf(cluster.number))}
-              >
+              <Ask key={cluster.number} class="chip" to={storyOf(cluster.number)}>
                 {clusterName(cluster)}
-              </button>
+              </Ask>
             ))}
           </p>
         </>

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Paper } from '../../../../web/api/client.ts';
 import { entryReason, sectionsOf } from '../../../../web/panels/lists/entry-words.ts';
 import { answerSize, provisional } from '../../../../web/panels/papers/answer-words.ts';
-import { ordered } from '../../../../web/panels/papers/list-order.ts';
+import { filtered, ordered } from '../../../../web/panels/papers/list-order.ts';
 import type { Answer, AnswerPaper } from '../../../../web/state/answer.ts';
 import {
   authorsLine,
@@ -64,6 +64,28 @@ describe('the list beside a family tree', () => {
     expect(ids(ordered(papers, 'most cited first'))).toEqual(['undated', 'late', 'early']);
     expect(ids(ordered(papers, 'oldest first'))).toEqual(['early', 'late', 'undated']);
     expect(ids(ordered(papers, 'newest first'))).toEqual(['late', 'early', 'undated']);
+  });
+});
+
+describe('the filter of a wide list', () => {
+  const rows = [
+    paper('jinek', { title: 'A Dual-RNA–Guided Endonuclease', year: 2012, authors: [{ name: 'Martin Jínek' }] }),
+    paper('cong', { year: 2013, venue: 'Science' }),
+    paper('undated', { year: null, title: '基因编辑' }),
+  ].map((each) => ({ paper: each }));
+
+  it.each([
+    [{}, 'jinek cong undated'],
+    [{ words: 'JINEK rna-guided' }, 'jinek'],
+    [{ words: 'jínek science' }, ''],
+    [{ words: 'scien 2013' }, 'cong'],
+    [{ words: '编辑' }, 'undated'],
+    [{ from: 2013 }, 'cong'],
+    [{ to: 2012 }, 'jinek'],
+    [{ without: new Set(['cong']) }, 'jinek undated'],
+  ])('keeps with %o: %s', (filter, kept) => {
+    const left = filtered(rows, { words: '', from: null, to: null, without: null, ...filter });
+    expect(left.map(({ paper: { id } }) => id).join(' ')).toBe(kept);
   });
 });
 

@@ -36,6 +36,9 @@ const list = fc
       fc.record({ subject: fc.nat(99) }),
       fc.record({ readingList: id }),
       fc.record({ words: id }),
+      fc.record({ search: id }),
+      fc.record({ saved: fc.oneof(id, fc.constant('')) }),
+      fc.constantFrom('read' as const, 'notes' as const),
     ),
     fc.integer({ min: 1, max: 3000 }),
   )
