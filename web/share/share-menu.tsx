@@ -58,8 +58,15 @@ function Ways({ close }: { close(): void }) {
   );
   return (
     <>
-      {way('Copy link', isLocal() ? 'Opens on this machine only' : 'To this very answer', () => copyText(location.href), 'Link copied.')}
-      {files.map(([format, name, use]) => (isMap || format !== 'html') && way(name, use, () => save(format), `${name} saved.`))}
+      {way(
+        'Copy link',
+        isLocal() ? 'Opens on this machine only' : 'To this very answer',
+        () => copyText(location.href),
+        'Link copied.',
+      )}
+      {files.map(
+        ([format, name, use]) => (isMap || format !== 'html') && way(name, use, () => save(format), `${name} saved.`),
+      )}
       {failure.value !== null && (
         <p class="failure" role="alert">
           {failure.value}

@@ -9,6 +9,7 @@ import { useExplorer } from '../../state/context.ts';
 import { authorsLine, count, namedTitle } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { Opening } from '../opening.tsx';
+import { isPhone } from '../papers/paper-list.tsx';
 import { Note } from '../saved/note.tsx';
 import { Leans } from './leans.tsx';
 import { Listings } from './listings.tsx';
@@ -22,18 +23,24 @@ const maxAuthors = 10;
 
 /** `why` says why a paper is part of the shown answer. */
 export function PaperPanel({ why }: { readonly why: (id: string) => string | null }) {
-  const { paper, state, actions } = useExplorer();
+  const { paper, state, shownAs, actions } = useExplorer();
   const { value, status, error } = paper.value;
   if (value === null && error === null) return null;
+  const leave = (): void => {
+    const row = document.querySelector<HTMLElement>('.paper-list [aria-current] .paper-row');
+    row?.focus();
+    // Beside a wide list the pane covers nothing, so it stays.
+    if (row === null || shownAs.value !== 'list' || isPhone()) actions.closePaper();
+  };
   return (
     <article
       class="paper"
       aria-busy={status === 'loading'}
       aria-labelledby="paper-title"
-      onKeyDown={({ key }) => key === 'Escape' && actions.closePaper()}
+      onKeyDown={({ key }) => key === 'Escape' && leave()}
     >
       {state.value.paper !== null && (
-        <button type="button" class="icon-button paper-close" aria-label="Close the paper" onClick={actions.closePaper}>
+        <button type="button" class="icon-button paper-close" aria-label="Close the paper" onClick={leave}>
           ×
         </button>
       )}

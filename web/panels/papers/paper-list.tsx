@@ -89,7 +89,7 @@ export function PaperList({ papers, label }: { readonly papers: readonly ListedP
 }
 
 /** On a phone the pane covers the list, so it cannot follow the rows. */
-const isPhone = (): boolean => matchMedia('(max-width: 700px)').matches;
+export const isPhone = (): boolean => matchMedia('(max-width: 700px)').matches;
 
 function Row(props: ListedPaper & { readonly tabIndex: number }) {
   const { paper, quoted, place, end, tabIndex } = props;
