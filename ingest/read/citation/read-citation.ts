@@ -63,7 +63,7 @@ function readingsOf(text: string, { kind = 'reference', firstOnly = false }: Cit
   const isSure = opening !== null && opening.people.evidence >= 2;
   const isListLine = (kind === 'list' && !isSure) || (kind !== 'reference' && !/\d\d/.test(text));
   // The training data has no Chinese references.
-  const tagged = isListLine || /\p{Script=Han}/u.test(text) ? null : taggedReading(text, opening);
+  const tagged = isListLine || /\p{Script=Han}/u.test(text) ? null : taggedReading(text, opening, kind !== 'reference');
   if (marked !== null) {
     if (tagged === null || !tagged.title.includes(marked.title.replace(/\W+$/, ''))) return [marked];
     // Quotes may be part of the title: '"Touch me!" On touch screens'.

@@ -76,7 +76,8 @@ function groupOf({ block }: ListRecord): string {
 /** Without the labels of links at its end: "[pdf] [code]". */
 function printedText({ slots }: ListRecord): string {
   const last = slots.findLastIndex(({ mark, text }) => mark !== 'link' && /[\p{L}\d]/u.test(text));
-  const isLabel = (text: string, at: number) => at > last && wordsOf(text).length < 4 && !/\d/.test(text);
+  const isLabel = (text: string, at: number) =>
+    at > last && wordsOf(text).length < 4 && !/\d/.test(text) && !(at === last + 1 && text === '. ');
   return textOf(slots.filter(({ text }, at) => !isLabel(text, at))).replace(/(?<![\s[(|])[\s[(|]+$/, '');
 }
 

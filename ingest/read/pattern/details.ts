@@ -36,7 +36,10 @@ export function detach(owner: ListRecord): void {
 function standsAlone(record: ListRecord, above: ListRecord, pattern: ListPattern): boolean {
   if (record.isReference && record.isInBibliography && !lendsTitle(record, above)) return true;
   const { title, first } = record.reading;
-  if (title === null) return first.print !== undefined && scoreOf(above) < 2.4;
+  if (title === null || first.title === '')
+    return (
+      first.print !== undefined && (above.isReference || scoreOf(above) < (above.block.type === 'heading' ? 1 : 2.4))
+    );
   const { link, mark } = titleSlot(record)!;
   const key = /^[^:：]{2,25}(?=[:：])/.exec(textOf(record.slots.slice(0, title.at + 1)))?.[0];
   const isField =
@@ -112,6 +115,7 @@ function beginsGroup(next: ListRecord, owner: ListRecord): boolean {
   const isAlike = next.reading.title?.position === owner.reading.title!.position;
   return (
     type === 'paragraph' &&
+    next.reading.first.title !== '' &&
     scoreOf(next) >= likelyTitle &&
     (isAlike || (scoreOf(next) > scoreOf(owner) && !isLocated(owner) && owner.block.type !== 'item'))
   );

@@ -6,10 +6,11 @@ import { readOpening } from '../../../ingest/read/citation/opening.ts';
 import { featuresOf, tokenize } from '../../../ingest/read/citation/tagger/features.ts';
 import { type Field, fields } from '../../../ingest/read/citation/tagger/model.ts';
 import { mapElements, textOf, type XmlElement } from '../../../ingest/read/entry/xml.ts';
+import { ListLines } from './list-lines.ts';
 import { restyled, type Segment } from './restyle.ts';
 
 export interface Example {
-  /** The number of its reference, which its restyled copy shares. */
+  /** The number of its reference, which its restyled copies share. */
   readonly reference: number;
   readonly features: Int32Array;
   readonly labels: Uint8Array;
@@ -40,8 +41,11 @@ export function readExamples(anystyle: string, grobid: string, heldOut: Readonly
     ...files.sort().flatMap((name) => read(join(corpus, name), 'bibl', '')),
   ];
   const distinct = new Map(references.map((segments) => [segments.map(([text]) => text).join(''), segments]));
+  const lines = new ListLines([...distinct.values()]);
   return [...distinct.values()]
-    .flatMap((segments, at) => [segments, ...restyled(segments, at)].map((each) => toExample(each, at)))
+    .flatMap((segments, at) =>
+      [segments, ...restyled(segments, at), ...lines.of(segments)].map((each) => toExample(each, at)),
+    )
     .filter(({ labels }) => labels.length > 2);
 }
 

@@ -8,18 +8,22 @@ import { isVenue, printIn, yearIn } from '../publication.ts';
 import { bareTitle, lengthBeforeVenue, venueIn } from '../title-end.ts';
 import { type Field, type Span, tag } from './model.ts';
 
-/** Null if the tagger finds neither a title nor authors, a journal and a volume or page. */
-export function taggedReading(text: string, opening: Opening | null): CitationReading | null {
+/**
+ * Null if the tagger finds neither a title nor a journal with a volume or page.
+ * @param mayBeByline authors and a venue are enough: in a list, their title may stand on the line above
+ */
+export function taggedReading(text: string, opening: Opening | null, mayBeByline: boolean): CitationReading | null {
   const spans = withWholeJournal(text, tag(text, opening));
   const first = (field: Field) => spans.find((span) => span.field === field);
   const [title, container, date] = [titleSpan(text, spans), first('container'), first('date')];
-  const body = title ?? container;
+  const body = title ?? container ?? (mayBeByline ? first('note') : undefined);
   if (body === undefined) return null;
   const byline = spans.find(({ field, end }) => ['author', 'editor', 'imprint'].includes(field) && end < body.start);
   const rest = text.slice(title?.end ?? body.start);
   const print = printIn(rest);
   const isPlaced = print !== undefined && (first('volume') ?? first('page')) !== undefined;
-  if (title === undefined && (byline === undefined || !isPlaced || opensWithSentence(rest))) return null;
+  const isWhole = byline === undefined ? isPlaced && date !== undefined : isPlaced || mayBeByline;
+  if (title === undefined && (!isWhole || opensWithSentence(rest))) return null;
   const isOpened = opening !== null && opening.end <= body.start && opening.people.end >= (byline?.end ?? 0);
   const year =
     date === undefined || date.start > body.start
