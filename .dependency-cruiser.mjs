@@ -82,8 +82,8 @@ export default {
       'read-knows-the-model-only',
       '^ingest/read/',
       own,
-      'Text becomes entries without asking anybody.',
-      '^ingest/(read/|titles\\.ts|title-decorations\\.ts)|^graph/(model|names)/',
+      'Text becomes entries without asking anybody. The mappings of sources are pure, and read their saved answers too.',
+      '^ingest/(read/|sources/[\\w-]+/mapping\\.ts|titles\\.ts|title-decorations\\.ts)|^graph/(model|names)/',
     ),
     border(
       'works-know-the-evidence-only',

@@ -137,6 +137,8 @@ function readEntry(
     citationKey: entry.label,
     ...(kind === undefined ? {} : { kind }),
     identifiers,
+    citedBy:
+      fields.get('times-cited')?.replace(/[{}]/g, '') ?? /^cited by:? ?(\d+)/i.exec(fields.get('note') ?? '')?.[1],
     properNames: bracedNames(fields.get('title') ?? ''),
     urls: urlsOf(fields),
     prose: prose === undefined ? null : latexText(prose),
@@ -165,7 +167,7 @@ function printedFields(type: string, fields: ReadonlyMap<string, string>): CslLi
   const found = {
     volume: read('volume'),
     issue: read('issue', 'number'),
-    page: read('pages', 'eid'),
+    page: read('pages', 'eid', 'article-number', 'art_number', 'articleno'),
     ISBN: read('isbn'),
   };
   const known = Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));

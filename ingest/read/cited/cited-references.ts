@@ -47,11 +47,21 @@ function inOneByte(text: string): string {
   return /[^\0-\xff]/.test(text) ? text : Buffer.from(text, 'latin1').toString('latin1');
 }
 
+/** bibliometrix writes no space behind it. DOIs ("…3.0.CO;2-X"), entities and "2011;476:346" have one that separates nothing. */
+const separator = /;(?:\s|$)|(?<!&#?\w{1,8}|\.[Cc][Oo]);(?=[\p{L}*[(]|\d{4}, )/u;
+
+/** Formats with an element or a tag for each reference end the last line too. Scopus wraps one long line with semicolons. */
+function hasOneOnEachLine(field: string): boolean {
+  if (field.endsWith('\n') || !field.includes('\n')) return field.endsWith('\n');
+  const count = (pattern: RegExp) => field.match(pattern)?.length ?? 0;
+  return 4 * count(/\(\d{4}\)[^\n;]{0,500};\s/g) <= count(/\(\d{4}\)/g);
+}
+
 function layoutOf(field: string): { texts: string[]; read: (text: string) => CitedReference } {
   if (/^\[[^\]]*\]\|/.test(field)) return { texts: field.split(/; ?(?=\[)/), read: readDimensionsReference };
-  const hasLines = field.includes('\n') && !/\(\d{4}\)[^\n;]{0,500};\s/.test(field);
+  const hasLines = hasOneOnEachLine(field);
   const pieces = field
-    .split(hasLines ? '\n' : /;(?:\s|$)/)
+    .split(hasLines ? '\n' : separator)
     .map((piece) => piece.replace(/\s{2,}|\n/g, ' ').trim())
     // Scopus writes this word for a part that it lacks.
     .map((piece) => piece.replace(/(?<=^|, )undefined(?:, |$)/g, ''))
@@ -79,6 +89,7 @@ function readDimensionsReference(text: string): CitedReference {
 
 function readPrintedReference(raw: string): CitedReference {
   const { readings, identifiers } = readCitation(raw, { firstOnly: true });
-  const { title, authors, year, venue } = readings[0]!;
-  return { raw, title: title || null, authors: authors.map((name) => ({ name })), year, venue, identifiers };
+  const { title, authors, year, venue, print: { volume, pages } = {} } = readings[0]!;
+  const place = venue !== null && volume && pages && { print: { volume, pages } };
+  return { raw, title: title || null, authors: authors.map((name) => ({ name })), year, venue, identifiers, ...place };
 }

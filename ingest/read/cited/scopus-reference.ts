@@ -7,6 +7,7 @@
  * The newest exports also put semicolons between the authors, as between the references.
  */
 import { isUnnamed, toAuthor } from '../../../graph/model/name-parts.ts';
+import { isOrdinaryWord } from '../../../graph/names/proper-names.ts';
 import { readPerson } from '../entry/people.ts';
 import type { CitedReference } from '../entry/read-item.ts';
 import { identifierIn } from './wos-reference.ts';
@@ -20,12 +21,12 @@ const leadingName = new RegExp(
 /** Some exports name the first author alone, in full: "Aria, Massimo, The title, …". */
 const namePart = String.raw`(?:\p{Ll}{1,3}['’ -]){0,2}\p{Lu}[\p{L}'’‐.-]*`;
 const fullName = new RegExp(
-  String.raw`^(${namePart}(?: ${namePart}){0,3}, (?!The )${namePart}(?: ${namePart}){0,4}(?: \p{Ll}{2,3})?)(?:, Jr\.?)?, (?!pp?\. |[\d-]+,|\(\d{4}\))`,
+  String.raw`^(${namePart}(?: ${namePart}){0,3}, (?!The )${namePart}(?: ${namePart}){0,4}(?: \p{Ll}{2,3})?)(?:, Jr\.?)?, (?![Pp][Pp]?\. \d|[\d-]+,|\(\d{4}\))`,
   'u',
 );
 const yearLast = /, \((\d{4})\)$/;
 const yearInside = /^(.*?)\((\d{4})\)(?:,? (?!\(\d{4}\))(.*))?$/;
-const pagesPart = /^pp?\. (\S+?)\.?$/;
+const pagesPart = /^(?:pp?|PP|P(?=\. \S*\d))\. (\S+?)\.?$/;
 const numberPart = /^(?:[A-Z]{0,4}[ -]?\d[\w–/-]*(?: [A-Z]+\.?(?: \d+)?)?|[IVXL]+|(?:SUPPL|PART|SPEC)\b.*)$/;
 
 interface Parts {
@@ -42,14 +43,14 @@ export function joinScopusPieces(pieces: readonly string[]): string[] {
   const isYearLast =
     pieces.filter((piece) => yearLast.test(piece)).length > pieces.filter((piece) => /\(\d{4}\) /.test(piece)).length;
   let isOpen = false;
-  let isName = false;
+  let isAuthor = false;
   for (const piece of pieces) {
     const name = leadingName.exec(piece)?.[0];
     const hasYear = /\(\d{4}\)/.test(piece);
     const isRemark = !isYearLast && !hasYear && references.length > 0 && !piece.includes('://');
-    const continues: boolean = isName || (name === undefined && (isOpen || isRemark));
+    const continues: boolean = isAuthor || (name === undefined && (isOpen || isRemark));
     references.push(continues ? `${references.pop()}; ${piece}` : piece);
-    isName = name === piece;
+    isAuthor = name === piece;
     isOpen = !hasYear && (name !== undefined || (isYearLast && fullName.test(piece)) || (continues && isOpen));
   }
   return references;
@@ -90,11 +91,11 @@ function olderParts(text: string): Parts | null {
   const [, title, year, tail = ''] = yearInside.exec(text) ?? [];
   if (year === undefined) return null;
   const [published = ''] = tail.split(/[.,] ,(?: |$)/);
-  const venue = published.replace(/(?:^|, )(?:pp?\. |\(|[A-Z]{0,4}-?\d|https?:).*$/, (cut, at) =>
+  const venue = published.replace(/(?:^|, )(?:pp?\. |PP?\. |\(|[A-Z]{0,4}-?\d|https?:).*$/, (cut, at) =>
     at === 0 && /^[\dA-Z]/.test(cut) ? cut.split(', ')[0]! : '',
   );
   const numbers = published.slice(venue.length);
-  const pages = /\bpp?\. ([\w-]+)/.exec(numbers)?.[1];
+  const pages = /\bpp?\. ([\w-]+)/i.exec(numbers)?.[1];
   return { title: title!.trim(), venue, year, volume: /^, ([A-Z]{0,4}-?\d+)/.exec(numbers)?.[1], pages };
 }
 
@@ -105,6 +106,21 @@ function newerParts(text: string): Parts {
   if (pages !== undefined) parts.pop();
   let volume: string | undefined;
   while (parts.length > 1 && numberPart.test(parts.at(-1)!)) volume = parts.pop();
-  const venue = parts.pop();
+  const venue = parts.splice(venueStart(parts)).join(', ');
   return { title: parts.join(', '), venue, year, volume, pages };
+}
+
+const venueWord =
+  /\b(?:journal|transactions|proceedings|conference|symposium|workshop|lecture notes|notices|bulletin)\b/i;
+const isName = (part: string) => /^(?:\p{Lu}|\d|and )/u.test(part) && !/(?:^| )(?!with|from)\p{Ll}{4}/u.test(part);
+
+/** A journal's name may have commas: "Agriculture, Ecosystems and Environment". A title may end in a place: "…, Brazil". */
+function venueStart(parts: readonly string[]): number {
+  const earliest = Math.max(1, parts.findLastIndex((part) => !isName(part)) + 1);
+  const named = parts.findIndex((part, at) => at >= earliest && venueWord.test(part));
+  if (named > 0) return named;
+  let start = parts.length - 1;
+  const endsRow = /^(?:\S+ ){0,2}(?:and|&) /i.test(parts[start] ?? '');
+  while (endsRow && start > earliest && /^\S+$/.test(parts[start - 1]!) && isOrdinaryWord(parts[start - 1]!)) start--;
+  return start;
 }

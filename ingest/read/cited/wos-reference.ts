@@ -18,6 +18,8 @@ const organization = / (?:bank|office|commission|fund|nations|union|service|surv
 const initials = /^(?:\p{Lu}\.?[ -]?){1,3}$/u;
 
 export function isWosReference(text: string): boolean {
+  // bibliometrix saves Scopus's references in capitals too.
+  if (/(?:^| )\(\d{4}\)/.test(text) && !/^(?:[^,]{1,80}, ){0,2}\d{4}, /.test(text)) return false;
   return /^(?:[^,]{1,80}, )?\d{4}, |^[^a-z(]+$|^[^,(]+, [A-Z][A-Z\d -]+(?:,|\.?$)/.test(text) || withComma.test(text);
 }
 
@@ -32,7 +34,8 @@ export function readWosReference(raw: string): CitedReference {
   const rest = parts.slice(yearAt < 0 ? nameParts : yearAt + 1);
   const numbers = rest.filter((part) => numberPart.test(part));
   const source = rest.slice(0, numbers.length === 0 ? undefined : rest.indexOf(numbers[0]!)).join(', ');
-  const find = (pattern: RegExp) => numbers.map((part) => pattern.exec(part)?.[1]).find(Boolean);
+  // CiteSpace writes V0 and P0 where there is none.
+  const find = (pattern: RegExp) => numbers.map((part) => pattern.exec(part)?.[1]).find((one) => one && one !== '0');
   const volume = find(/^V([A-Z]{0,4}-?\d\S*|[IVXLC]+)$/);
   const pages = find(/^(?:[Pp]|ARTN |UNSP )([A-Za-z]{0,4}\d\S*)$/);
   return {
@@ -67,7 +70,8 @@ export function identifierIn(text: string): Identifiers {
 /** The surname comes first, also before a full given name: "Sable Charles E". */
 function readAuthor(written: string): CslName | null {
   if (organization.test(written)) return { literal: written.replace(/^\*/, '') };
-  const person = readPerson(written);
+  // Old references join the initials to a surname that is cut after 8 or 15 letters: "LINDQVIS.KA".
+  const person = readPerson(written.replace(/^([A-Z' -]{4,15})\.(?=[A-Z]{1,3}$)/, '$1 '));
   if (person?.family === undefined || written.includes(',')) return person;
   const [, family, given] =
     /^((?:(?:[Vv][ao]n|[Dd][aeiu][nrl]?|[Ll][ae]|[Dd]os|El|\p{Ll}+) )*\S+) (\p{Lu}\p{Ll}.*)$/u.exec(written) ?? [];

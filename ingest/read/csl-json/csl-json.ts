@@ -1,6 +1,6 @@
 /**
- * Reads bibliographies in JSON: CSL-JSON (a list, `{"items": […]}`, one object, or an object a line), Crossref's items, and
- * Zotero's own JSON. One object, one item.
+ * Reads bibliographies in JSON: CSL-JSON (a list, `{"items": […]}`, one object, or an object a line), Crossref's items,
+ * Zotero's own JSON, and saved answers of OpenAlex and Semantic Scholar. One object, one item.
  */
 
 import type { CslLike } from '../csl/citation-js.ts';
@@ -8,9 +8,11 @@ import { cslEntry } from '../csl/csl-entry.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
+import { outsideWarning } from '../records/record-list.ts';
 import { isZoteroItem, isZoteroPart, zoteroEntry } from '../zotero/zotero.ts';
 import { type CollectionPaths, collectionsInJson } from '../zotero/zotero-collections.ts';
 import { type JsonElement, jsonElements } from './csl-json-elements.ts';
+import { savedEntry, withCitedEntries, worksIn } from './saved-answers.ts';
 
 // A list of objects: "items" also names the numbers in Zotero's collections.
 const itemsOf = /"items"\s*:\s*\[\s*\{/;
@@ -25,12 +27,12 @@ export function readCslJsonList(text: string, options: { readonly name: string }
   const skipped: SkippedItem[] = [];
   const warnings: string[] = [];
   const collections = collectionsInJson(clean);
-  for (const element of elementsOf(clean)) {
+  for (const element of elementsOf(clean).flatMap(worksIn)) {
     if (element.value !== undefined && isZoteroItem(element.value) && isZoteroPart(element.value)) {
       skipped.push({ line: element.line, text: element.raw.slice(0, 200), reason: 'shared data' });
       continue;
     }
-    const entry = readElement(element, collections);
+    const entry = savedEntry(element) ?? readElement(element, collections);
     entries.push(entry);
     const problem =
       element.problem !== null
@@ -41,12 +43,13 @@ export function readCslJsonList(text: string, options: { readonly name: string }
     if (problem !== null) warnings.push(`${options.name}, line ${element.line}: the object ${problem}`);
   }
   if (entries.length === 0) warnings.push(`${options.name}: no objects ("[{"title": …}, …]") found.`);
+  const cited = withCitedEntries(entries);
   return {
     title: titleOfName(options.name),
-    items: bibliographicItems(entries),
+    items: bibliographicItems(cited.entries),
     sections: [],
     skipped,
-    warnings: shortened(warnings),
+    warnings: shortened([...outsideWarning(options.name, cited.outside), ...warnings]),
   };
 }
 

@@ -31,6 +31,8 @@ export interface CslContext {
   /** Found by the reader in fields that CSL does not have. */
   readonly identifiers?: Identifiers;
   readonly urls?: readonly string[];
+  /** How often its database has seen it cited, as written. */
+  readonly citedBy?: string | undefined;
   readonly prose?: string | null;
   readonly properNames?: readonly string[];
   /** Kept beside what CSL has. */
@@ -78,7 +80,11 @@ export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry
   return { ...entry, kind, kindReason, details, ...(collections.length === 0 ? {} : { collections }) };
 }
 
-function detailsOf(item: CslLike, kind: EntryKind, { further, properNames = [] }: CslContext): BibliographicDetails {
+function detailsOf(
+  item: CslLike,
+  kind: EntryKind,
+  { further, properNames = [], citedBy = '' }: CslContext,
+): BibliographicDetails {
   const type = text(item.type) ?? '';
   const note = texts(item.note).map((each) => each.replace(pinnedKey, ''));
   const abstract = plainText(text(item.abstract) ?? '');
@@ -86,6 +92,7 @@ function detailsOf(item: CslLike, kind: EntryKind, { further, properNames = [] }
     type: paperTypes.find((each) => each === type) ?? typesOfTypes[type] ?? typesOfKinds[kind] ?? 'document',
     publishedOn: dateOf(item),
     abstract: abstract === '' ? null : abstract,
+    ...(/^\d{1,7}(?:\.0)?$/.test(citedBy) && { reportedCitationCount: Number(citedBy) }),
     print: {
       ...printDetails(item, { ...furtherCsl({ ...item, note }), ...further }),
       ...(properNames.length === 0 ? {} : { properNames }),
@@ -93,13 +100,16 @@ function detailsOf(item: CslLike, kind: EntryKind, { further, properNames = [] }
   };
 }
 
-function printDetails(item: CslLike, more: FurtherFields): PrintDetails {
+function printDetails(item: CslLike, further: FurtherFields): PrintDetails {
   const volume = text(item.volume);
   const number = text(item.number);
   const issue =
     text(item.issue) ??
     ((item.type === 'article-journal' || item.type === 'report') && arxivIn(number) === null ? number : null);
-  const pages = text(item.page)?.replace(/\s*[-–—]+\s*/g, '-') ?? null;
+  // The number of an article takes the place of its pages, as styles print it.
+  const eid = text(item['article-number']);
+  const pages = text(item.page)?.replace(/\s*[-–—]+\s*/g, '-') ?? eid;
+  const more = eid === null || eid === pages ? further : { ...further, eid };
   const brought = plainText(text(item.publisher) ?? '');
   // The school of a thesis is its venue.
   const publisher = text(item['container-title']) === null && brought === venueOf(item) ? '' : brought;

@@ -44,7 +44,10 @@ export interface BibliographicEntry {
 }
 
 /** `authors`: the entry's authors with the parts of their names, where the file states them. */
-export type BibliographicDetails = Pick<PaperRecord, 'type' | 'publishedOn' | 'abstract' | 'print' | 'citationKey'> &
+export type BibliographicDetails = Pick<
+  PaperRecord,
+  'type' | 'publishedOn' | 'abstract' | 'print' | 'citationKey' | 'reportedCitationCount' | 'retracted' | 'notes'
+> &
   Partial<Pick<PaperRecord, 'authors'>>;
 
 const longestRaw = 2000;

@@ -103,8 +103,19 @@ export function readPerson(written: string): CslName | null {
   if (/^\*|,$/.test(written) || written.length > maxNameLength) return { literal: written.replace(/^\*|,$/, '') };
   const [, family, comma, letters, junior] = initialsLast.exec(withoutOthers(written)) ?? [];
   if (family === undefined || suffix.test(letters!) || (comma === ' ' && isLiteral(written))) return guessName(written);
+  // Tables in capitals have short given names too: "LUND, ERIK".
+  if (comma !== ' ' && !/\p{Ll}/u.test(written) && isShortName(letters!))
+    return { family: withoutCapitals(family), given: withoutCapitals(letters!) };
   const given = letters!.replace(/(\p{Lu})\.? ?/gu, '$1. ').replaceAll(' -', '-');
   return { family: withoutCapitals(family), given: given.trim(), ...(junior && { suffix: junior }) };
+}
+
+function isShortName(letters: string): boolean {
+  const isSyllable = /^(?:[CSZ]H|[B-DF-HJ-NP-TW-Z])(?:[AEIOU]{2,3}N?|[AEIOU]NG?)$/.test(letters);
+  return (
+    /^\p{Lu}{3,4}$/u.test(letters) &&
+    (isGiven(letters) || isSyllable || (letters.length === 4 && /[AEIOUY]/.test(letters)))
+  );
 }
 
 /** Whether the name is an organization's. Skips the full parser for the usual form, "Berg AB". */

@@ -36,6 +36,7 @@ export type BibliographicRecord = Pick<
   | 'url'
   | 'print'
   | 'citationKey'
+  | 'reportedCitationCount'
 >;
 
 /** One line of a paper's own reference list. */

@@ -19,7 +19,8 @@ export const pubmedText: TextFormat = {
   hasRecords: true,
   detect: (head) =>
     /^\s*\d+: (?:.+\n){0,80}?.*\bPMID:\s+\d/.test(head) ||
-    (opensWithSource.test(head) && /^(?:DOI: .*\n|PMCID: .*\n|\n)PMID: \d+/m.test(head)),
+    (opensWithSource.test(head) &&
+      /^(?:DOI: .*\n|PMCID: .*\n|\n)PMID: \d+|^\nAuthor information: *\n\(1\)/m.test(head)),
   read(written, { name }) {
     const text = checkBibliographyText(written, name);
     const lineAt = lineCounter(text);

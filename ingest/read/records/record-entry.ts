@@ -32,6 +32,7 @@ export function recordEntry({ line, fields }: FieldRecord, dateOrder: DateOrder)
     label: fields.type ?? 'record',
     ...(type === undefined && { kind: 'paper' }),
     citationKey,
+    citedBy: fields.citedBy,
     identifiers: identifiersOf(fields),
     urls: `${url} ${/\b10\.\d/.test(doi ?? '') ? '' : doi}`.match(/https?:\/\/[^\s|"]*[^\s|";,]/g) ?? [],
     prose: note,
@@ -57,22 +58,34 @@ function asTextLine(text: string, known: BibliographicEntry): BibliographicEntry
 }
 
 function toCsl(fields: Fields, type: string | undefined, dateOrder: DateOrder): CslLike {
-  const { firstPage, lastPage } = fields;
+  // CiteSpace writes 0 for a number that is missing.
+  const [firstPage, lastPage] = [fields.firstPage, fields.lastPage].map((page) => (page === '0' ? undefined : page));
   // PubMed's tables have these only in their citation: "Nature. 2023 Apr 25;120(17):33-41."
   const [, volume, issue, pages] =
     /\d{4}[\w -]{0,12};(\w+)(?:\(([^()]+)\))?:([\w-]+)/.exec(fields.citation ?? '') ?? [];
   const range = firstPage && lastPage && firstPage !== lastPage ? `${firstPage}-${lastPage}` : firstPage;
   const groups = listed(fields.groupAuthors).map((literal) => ({ literal }));
+  const people = [...readPeople(fields.authors), ...groups];
+  // EndNote has the editors of an edited book in the place of authors.
+  const isEdited = /^edited book/i.test(fields.type ?? '') && people.length > 0;
+  // PubMed has the publisher's id of an article in the same place.
+  const articleNumber =
+    /^[A-Za-z]{0,6}\.?\d{1,10}$/.test(fields.articleNumber ?? '') || !fields.pmid ? fields.articleNumber : undefined;
   return {
     type: type ?? ((fields.volume ?? volume) && fields.venue && 'article-journal'),
     title: fields.title?.replace(/(?<=[\p{L}\p{N})\]-]{2})\.$/u, ''),
-    author: [...readPeople(fields.authors), ...groups],
-    editor: readPeople(fields.editors),
+    author: isEdited ? [] : people,
+    editor: isEdited ? people : readPeople(fields.editors),
+    genre:
+      type === 'thesis' || type === 'report'
+        ? fields.genre || (/master/i.test(fields.type!) && "Master's thesis")
+        : undefined,
     issued: { 'date-parts': [issuedOn(fields, dateOrder)] },
     'container-title': fields.venue,
-    volume: fields.volume ?? volume,
+    volume: fields.volume === '0' ? undefined : (fields.volume ?? volume),
     issue: fields.issue ?? issue,
     page: fields.pages ?? range ?? pages,
+    'article-number': articleNumber,
     publisher: fields.publisher,
     abstract: fields.abstract?.replace('[No abstract available]', ''),
     keyword: listed(fields.keywords),

@@ -31,15 +31,19 @@ export function recordList(
     ...(unclear
       ? [`${name}: dates such as ${unclear} may have the day or the month first; only their year is kept.`]
       : []),
-    ...(outside > 0
-      ? [`${name}: ${outside} cited references are only ids of works outside the file, and are left out.`]
-      : []),
+    ...outsideWarning(name, outside),
     ...records.flatMap((record, at) =>
       problemsOf(record, entries[at]!).map((text) => `${name}, line ${record.line}: ${text}`),
     ),
   ];
   const items = bibliographicItems(entries);
   return { title: titleOfName(name), items, sections: [], skipped: [], warnings: shortened(warnings) };
+}
+
+export function outsideWarning(name: string, count: number): string[] {
+  return count > 0
+    ? [`${name}: ${count} cited references are only ids of works outside the file, and are left out.`]
+    : [];
 }
 
 function problemsOf({ fields }: FieldRecord, { title, year, identifiers, urls }: BibliographicEntry): string[] {
@@ -58,7 +62,10 @@ function withReferences(records: readonly FieldRecord[], read: readonly Bibliogr
   const byId = new Map(records.map(({ fields }, at) => [fields.id, read[at]!]));
   let outside = 0;
   const entries = read.map((entry, at): BibliographicEntry => {
-    const cell = records[at]!.fields.references;
+    // Python and JSON print a list in brackets and quotes.
+    const cell = records[at]!.fields.references?.replace(/^\[(?:['"].*['"])?\]$/s, (list) =>
+      list.replace(/[[\]'"]/g, ''),
+    );
     if (cell === undefined) return entry;
     if (/[^;|,\s] +[^;|,\s]/.test(cell)) return { ...entry, references: readCited(cell) };
     const ids = cell.split(/(?:[|,\s]|;(?!2-))+/).filter(Boolean);
@@ -76,7 +83,7 @@ function withReferences(records: readonly FieldRecord[], read: readonly Bibliogr
   return { entries, outside };
 }
 
-function referenceTo({ raw, title, authors, year, venue, identifiers }: BibliographicEntry): CitedReference {
+export function referenceTo({ raw, title, authors, year, venue, identifiers }: BibliographicEntry): CitedReference {
   return {
     raw: title || raw,
     title: title || null,

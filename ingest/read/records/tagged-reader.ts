@@ -50,8 +50,8 @@ function* splitRecords(text: string, { tagLine, firstTag, listTags }: Dialect) {
     if (record === undefined || line.trim() === '') continue;
     current = tag ?? current;
     const values = record.tags.get(current) ?? [];
-    if (tag !== undefined) values.push(value.trim());
-    else values.push(listTags.includes(current) ? line.trim() : `${values.pop()} ${line.trim()}`.trimStart());
+    if (tag !== undefined || listTags.includes(current)) values.push((tag === undefined ? line : value).trim());
+    else values.push(values.at(-1) ? `${values.pop()} ${line.trim()}` : `${values.pop() ?? ''}${line.trim()}`);
     record.tags.set(current, values);
   }
   if (record !== undefined) yield record;

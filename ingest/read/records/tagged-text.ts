@@ -46,10 +46,19 @@ export const medline: TextFormat = {
     listTags: [],
     fields(tags) {
       const doi = ['AID', 'LID'].flatMap((tag) => tags.get(tag) ?? []).find((id) => id.endsWith('[doi]'));
+      const articleNumber = tags
+        .get('LID')
+        ?.find((id) => !id.endsWith('[doi]'))
+        ?.replace(' [pii]', '');
       const type = !tags.has('BTI') ? 'Journal Article' : tags.has('TI') ? 'Book Chapter' : 'Book';
       // A work without an English title has its own in TT.
       if (/^\[not available\]/i.test(tags.get('TI')?.[0] ?? '') && tags.has('TT')) tags.set('TI', tags.get('TT')!);
-      return { ...pickFields(medlineTags, (tag) => tags.get(tag)), type, ...(doi && { doi }) };
+      return {
+        ...pickFields(medlineTags, (tag) => tags.get(tag)),
+        type,
+        ...(doi && { doi }),
+        ...(articleNumber && { articleNumber }),
+      };
     },
   }),
 };
@@ -65,6 +74,8 @@ const endnoteTags = {
   volume: 'V',
   issue: 'N',
   pages: 'P',
+  articleNumber: ']',
+  genre: '9',
   publisher: 'I',
   abstract: 'X',
   keywords: 'K',

@@ -9,7 +9,9 @@ const minLongTags = 8;
 
 /** @throws StemmaError `not-supported` for XML, and for text with a tag on most lines */
 export function refuseUnknownExport(head: string, name: string): void {
-  const isXml = /^\s*(?:<\?xml\b|<[\w:.-]+\s[^>]*\bxmlns\b)/.test(head) || (/\.xml$/i.test(name) && /^\s*</.test(head));
+  const isXml =
+    /^\s*(?:<\?xml\b|<!DOCTYPE |<[\w:.-]+\s[^>]*\bxmlns\b)/.test(head) ||
+    (/\.(?:n?xml|jats|tei)$/i.test(name) && /^\s*</.test(head));
   if (!isXml && !isTagged(head)) return;
   throw new StemmaError(
     'not-supported',

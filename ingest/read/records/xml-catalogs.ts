@@ -72,6 +72,7 @@ function ofType(parent: XmlElement, path: string, type: string | undefined): Xml
 
 const wordPaths = {
   type: 'SourceType',
+  genre: 'ThesisType',
   title: 'Title',
   groupAuthors: 'Author/Author/Corporate',
   year: 'Year',

@@ -37,6 +37,8 @@ const endnotePaths = {
   volume: 'volume',
   issue: 'number issue',
   pages: 'pages',
+  articleNumber: 'custom7',
+  genre: 'work-type',
   publisher: 'publisher',
   abstract: 'abstract',
   keywords: 'keywords/keyword',
@@ -65,15 +67,20 @@ const pubmedPaths = {
 function pubmedFields(record: XmlElement): Fields {
   const doi = articleId(record, '*/ArticleIdList/*', 'doi');
   const authors = [...select(record, '*/Article/AuthorList/Author'), ...select(record, '*/AuthorList/Author')];
-  const references = select(record, '*/ReferenceList/Reference').map((reference) => {
-    const [citedDoi, pmid] = ['doi', 'pubmed'].map((type) => articleId(reference, 'ArticleIdList/*', type));
-    return `${texts(reference, 'Citation').join(' ')} ${citedDoi && `doi:${citedDoi}`} ${pmid && `PMID: ${pmid}`}\n`;
-  });
+  const references = ['', '/ReferenceList']
+    .flatMap((nested) => select(record, `*/ReferenceList${nested}/Reference`))
+    .map((reference) => {
+      const [citedDoi, pmid] = ['doi', 'pubmed'].map((type) => articleId(reference, 'ArticleIdList/*', type));
+      return `${texts(reference, 'Citation').join(' ')} ${citedDoi && `doi:${citedDoi}`} ${pmid && `PMID: ${pmid}`}\n`;
+    });
   return {
     ...pickFields(pubmedPaths, (path) => texts(record, path)),
     authors: authors.map((one) => `${[...texts(one, 'LastName'), ...texts(one, 'ForeName')].join(', ')};`).join(''),
     abstract: texts(record, '*/Article/Abstract/AbstractText').join(' '),
     references: references.join(''),
+    articleNumber: textOf(
+      select(record, '*/Article/ELocationID').find(({ attributes }) => attributes.EIdType === 'pii'),
+    ),
     ...(doi && { doi }),
   };
 }

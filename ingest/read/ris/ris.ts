@@ -40,7 +40,6 @@ const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
   SLIDE: 'talk',
 };
 const titleTags = ['TI', 'T1', 'CT', 'BT', 'ST'];
-const authorTags = ['AU', 'A1', 'A2', 'ED'];
 const venueTags = ['T2', 'JF', 'JO', 'BT', 'J2', 'JA'];
 const yearTags = ['PY', 'Y1', 'DA', 'Y2'];
 // What the paper is told by; the rest (abstracts, keywords, addresses) is not parsed.
@@ -87,7 +86,7 @@ function readRecord(record: RisRecord): { readonly entry: BibliographicEntry; re
   const { tags } = record;
   const problems: string[] = [];
   const type = (tags.get('TY')?.[0] ?? '').toUpperCase().replace(/^JOURN$/, 'JOUR');
-  const csl = completed(fromCitationJs(type, tags, problems), tags);
+  const csl = completed(fromCitationJs(type, tags, problems), type, tags);
   const kind = kindsOfTypes[type];
   const id = tags.get('ID')?.[0];
   const entry = cslEntry(csl, {
@@ -97,6 +96,7 @@ function readRecord(record: RisRecord): { readonly entry: BibliographicEntry; re
     citationKey: id,
     ...(kind === undefined ? {} : { kind }),
     identifiers: identifiersOf(tags),
+    citedBy: /\b(?:Cited By ?|Times Cited[^:]{0,60}): ?(\d+)/.exec(tags.get('N1')?.join(' ') ?? '')?.[1],
     prose: notesIn(tags),
     further: furtherRis(tags),
     urls: ['UR', 'L1', 'L2', 'LK'].flatMap((tag) => (tags.get(tag) ?? []).flatMap((value) => urlsIn(value))),
@@ -119,20 +119,25 @@ function fromCitationJs(type: string, tags: Tags, problems: string[]): CslLike {
 }
 
 /** What citation-js leaves out for tags that its dialect does not expect, taken from the tags themselves. */
-function completed(csl: CslLike, tags: Tags): CslLike {
+function completed(csl: CslLike, type: string, tags: Tags): CslLike {
   const first = (names: readonly string[]) => names.flatMap((name) => tags.get(name) ?? [])[0];
   const title = first(titleTags);
   const venue = first(venueTags);
-  const authors = authorTags.map((tag) => tags.get(tag) ?? []).find((names) => names.length > 0) ?? [];
+  const names = (...all: string[]) =>
+    all
+      .map((tag) => tags.get(tag))
+      .find(Boolean)
+      ?.flatMap(splitNames) ?? [];
+  // Of a book, EndNote and Zotero have the editors of its series in A2.
+  const ofBook = type === 'EDBOOK' ? ['AU', 'A1', 'A3'] : /^E?BOOK$/.test(type) ? ['A3'] : [];
   const year = yearTags.map((tag) => yearIn(tags.get(tag)?.find((value) => yearIn(value) !== null) ?? null));
-  const editors = authors === tags.get('AU') || authors === tags.get('A1') ? (tags.get('A2') ?? tags.get('ED')) : null;
   return {
     ...csl,
-    ...(editors ? { editor: editors.flatMap(splitNames) } : {}),
+    editor: names(...ofBook, 'A2', 'ED'),
     ...(title === undefined ? {} : { title }),
     ...(venue === undefined || csl['container-title'] !== undefined ? {} : { 'container-title': venue }),
-    author: authors.flatMap(splitNames),
-    ...printedTags(first),
+    author: type === 'EDBOOK' ? [] : names('AU', 'A1'),
+    ...printedTags(type, first),
     issued: dateIn(tags) ?? year.find((each) => each !== null) ?? csl.issued ?? null,
   };
 }
@@ -149,7 +154,7 @@ function dateIn(tags: Tags): string | null {
 }
 
 /** Tags that are kept and not compared. */
-function printedTags(first: (names: readonly string[]) => string | undefined): CslLike {
+function printedTags(type: string, first: (names: readonly string[]) => string | undefined): CslLike {
   const [start, end] = [first(['SP']), first(['EP'])];
   const found = {
     volume: first(['VL']),
@@ -160,7 +165,8 @@ function printedTags(first: (names: readonly string[]) => string | undefined): C
     'publisher-place': first(['CY', 'PP']),
     'collection-title': first(['T3']),
     edition: first(['ET']),
-    ...serial(first(['SN'])),
+    ...serial(first(['SN']), type),
+    'article-number': /^\S*\d\S*$/.exec(first(['C7'])?.replace(/^(?:doi|PMC).*/i, '') ?? '')?.[0],
     genre: parseDoi(first(['M3']) ?? '') === null ? first(['M3']) : undefined,
   };
   return Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
@@ -173,9 +179,11 @@ function notesIn(tags: Tags): string | null {
   return own.length === 0 ? null : own.join(' ');
 }
 
-/** One tag has the numbers of books and of journals. */
-function serial(number: string | undefined): CslLike {
-  return number === undefined ? {} : { [isIssn(number) ? 'ISSN' : 'ISBN']: number };
+/** One tag has the numbers of books, journals and reports. */
+function serial(number: string | undefined, type: string): CslLike {
+  if (number === undefined) return {};
+  const isOfReport = type === 'RPRT' && !/^(?:97[89]-?)?(?:\d-?){9}[\dX]\b/.test(number);
+  return { [isIssn(number) ? 'ISSN' : isOfReport ? 'number' : 'ISBN']: number };
 }
 
 function identifiersOf(tags: Tags): Identifiers {

@@ -30,14 +30,42 @@ export function namedColumns(header: Cells): Columns {
   // "Number" is the issue beside a volume, and the row's number elsewhere.
   if (columns.has('volume') && !columns.has('issue') && names.includes('number'))
     columns.set('issue', [names.indexOf('number')]);
+  // Zotero has the kind of thesis in "Type".
+  if (names.includes('itemtype') && names.includes('type')) columns.set('genre', [names.indexOf('type')]);
+  if (names.includes('biblio'))
+    for (const field of ['issue', 'firstPage', 'lastPage'] as const)
+      columns.set(field, columns.get(field) ?? [names.indexOf('biblio')]);
   return columns;
+}
+
+/** Where each field is in the objects of OpenAlex and Semantic Scholar, which pandas writes into cells as Python or JSON. */
+const nestedKeys: Fields = {
+  authors: String.raw`author['"]: ?\{[^{}]{0,200}?display_name|(?<=['"])name`,
+  venue: `display_name|(?<=['"])name`,
+  volume: 'volume',
+  issue: 'issue',
+  firstPage: 'first_page',
+  lastPage: 'last_page',
+  doi: 'DOI',
+  keywords: 'display_name',
+};
+
+function valueIn(cell: string, field: Field): string {
+  if (!/^\[?\{['"]/.test(cell) || nestedKeys[field] === undefined) return cell;
+  const found = cell.matchAll(
+    new RegExp(String.raw`(?:${nestedKeys[field]})['"]: ?(['"])((?:\\.|(?!\1).){0,500})\1`, 'g'),
+  );
+  const values = Array.from(found, ([, , value]) => value!.replaceAll('\\', ''));
+  return cell.startsWith('[') ? `${values.join(';')};` : (values[0] ?? '');
 }
 
 export function fieldsOfRow(cells: Cells, columns: Columns): Fields {
   const fields: Fields = {};
   for (const [field, places] of columns) {
     const at = places.find((place) => cells[place] && !missingValue.test(cells[place]));
-    if (at !== undefined) fields[field] = field === 'url' ? places.map((place) => cells[place]).join(' ') : cells[at]!;
+    if (at === undefined) continue;
+    const value = field === 'url' ? places.map((place) => cells[place]).join(' ') : valueIn(cells[at]!, field);
+    if (value !== '') fields[field] = value;
   }
   return fields;
 }

@@ -1,0 +1,73 @@
+/** Saved answers of OpenAlex and Semantic Scholar: a work, or a page of them. The sources' own mappings read them. */
+import { mapWorks } from '../../sources/openalex/mapping.ts';
+import { mapSingle } from '../../sources/semantic-scholar/mapping.ts';
+import type { CslLike } from '../csl/citation-js.ts';
+import { kindsOfTypes } from '../csl/csl-types.ts';
+import type { BibliographicEntry } from '../entry/bibliographic-item.ts';
+import type { CitedReference } from '../entry/read-item.ts';
+import { referenceTo } from '../records/record-list.ts';
+import type { JsonElement } from './csl-json-elements.ts';
+
+/** A stored list reads the same in every year. */
+const context = { thisYear: 2099 };
+/** Stands in where the request selected other fields than the id. */
+const noId = 'W0';
+
+/** The works on a page of results, else the element itself. */
+export function worksIn(element: JsonElement): JsonElement[] {
+  const page = element.value?.results ?? element.value?.data;
+  if (!Array.isArray(page) || element.value?.title !== undefined) return [element];
+  return page.map((row: CslLike | null) => {
+    const value = (row?.citingPaper ?? row?.citedPaper ?? row ?? {}) as CslLike;
+    return { ...element, value, raw: JSON.stringify(value) };
+  });
+}
+
+/** Null for an object of another kind, and for one without a title. */
+export function savedEntry({ value = {}, line, raw }: JsonElement): BibliographicEntry | null {
+  const isOpenAlex =
+    /openalex\.org\/W/i.test(String(value.id)) || 'authorships' in value || 'referenced_works' in value;
+  if (!isOpenAlex && !('paperId' in value)) return null;
+  const [mapped] = (isOpenAlex ? mapWorks({ id: noId, ...value }, context) : mapSingle(value, context)).items;
+  if (mapped === undefined) return null;
+  const { title, authors, year, venue, identifiers, url, type, publishedOn, abstract, ...record } = mapped.record;
+  const { print, reportedCitationCount, retracted, notes } = record;
+  const known = <T extends object>(fields: T) =>
+    Object.fromEntries(Object.entries(fields).filter(([, field]) => field !== undefined && field !== noId));
+  return {
+    line,
+    raw,
+    kind: kindsOfTypes[type] ?? 'paper',
+    kindReason: `${isOpenAlex ? 'OpenAlex' : 'Semantic Scholar'} ${type}`,
+    title,
+    authors: authors.map(({ name }) => name),
+    year,
+    venue,
+    identifiers: known(identifiers),
+    urls: url === null ? [] : [url],
+    prose: null,
+    details: { type, publishedOn, abstract, authors, ...known({ print, reportedCitationCount, retracted, notes }) },
+    references: (mapped.references ?? []).map(({ record: _, order: __, ...reference }) => reference),
+  };
+}
+
+/** A reference that is only a source's id says something only if the file has that work too. */
+export function withCitedEntries(read: readonly BibliographicEntry[]): {
+  entries: BibliographicEntry[];
+  outside: number;
+} {
+  const idOf = ({ identifiers }: BibliographicEntry | CitedReference) => identifiers.openalex ?? identifiers.s2;
+  const byId = new Map(read.map((entry) => [idOf(entry), entry]));
+  let outside = 0;
+  const entries = read.map((entry): BibliographicEntry => {
+    const all = [...(entry.references ?? [])];
+    const references = all.flatMap((reference) => {
+      if (reference.title !== null || (reference.identifiers.doi ?? reference.identifiers.arxiv)) return reference;
+      const cited = idOf(reference) && byId.get(idOf(reference));
+      return cited ? referenceTo(cited) : [];
+    });
+    outside += all.length - references.length;
+    return { ...entry, references, ...(references.length < all.length && { reading: { referenceCount: all.length } }) };
+  });
+  return { entries, outside };
+}
