@@ -135,7 +135,8 @@ function formOf(type: PaperType, item: CslItem, dialect: BibtexDialect): Form {
   const isPreprint =
     type === 'article' || (type === 'article-journal' && item.number !== undefined && item.DOI === undefined);
   const isBare = isPreprint && item['container-title'] === undefined;
-  if (dialect === 'bibtex' && type === 'thesis' && /master/i.test(item.genre ?? '')) return ['mastersthesis', 'school'];
+  if (dialect === 'bibtex' && type === 'thesis' && /master|^m\.? ?(?:sc?|a|phil|eng)\b/i.test(item.genre ?? ''))
+    return ['mastersthesis', 'school'];
   // biblatex wants to be told what kind of report it is, and takes this one for the usual kind.
   if (type === 'report' && item.genre === undefined) return ['techreport', 'institution'];
   return forms[dialect][isBare ? 'document' : type];

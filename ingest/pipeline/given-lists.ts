@@ -1,5 +1,9 @@
 /** The lists of an ingest beside those that the library has: before, and in the report afterwards. */
+import { basename } from 'node:path';
+import type { StoredPaper } from '../../graph/model/paper.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import { type ListSummary, type StoredEntry, summarizeList } from '../../graph/model/reading-list.ts';
+import { shorten } from '../../graph/model/shorten.ts';
 import type { Library } from '../library/library.ts';
 import { otherPaperWarnings } from './check/other-paper.ts';
 import type { KnownList, ListText, ReadList } from './list-input.ts';
@@ -36,4 +40,28 @@ export function listReport(library: Library, { list, items, warnings }: ReadList
     needsYou,
     warnings: [...warnings, ...otherPaperWarnings(library, items, entries)],
   };
+}
+
+/** The papers that the stored version of a list names, if its text has changed since. */
+export function listedPapers(library: Library, { id, text }: ReadList['list']): StoredPaper[] {
+  if (library.lists.head(id) === undefined || library.lists.some([id])[0]!.text === text) return [];
+  return [...library.papers.find([...new Set(library.lists.entries(id).flatMap(({ papers }) => papers))]).values()];
+}
+
+/** Databases give every export the same name, so a second download overwrites the first. */
+export function removalWarning(
+  library: Library,
+  { origin }: ReadList['list'],
+  before: readonly StoredPaper[],
+): string[] {
+  const now = library.papers.find(before.map(({ id }) => id));
+  const removed = before.filter(
+    ({ id, status }) => !now.has(id) || (status === 'full' && now.get(id)!.status === 'stub'),
+  );
+  if (removed.length === 0) return [];
+  const [count, example] =
+    removed.length === 1 ? ['1 paper', ':'] : [`${printNumber(removed.length)} papers`, ', such as'];
+  return [
+    `${basename(origin)} has changed, so this ingest removed ${count} that it no longer lists${example} "${shorten(removed[0]!.title, 60)}". To keep both versions of a file, ingest them under different names.`,
+  ];
 }

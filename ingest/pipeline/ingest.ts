@@ -11,7 +11,7 @@ import type { Stores } from '../library/stores.ts';
 import { type OnIngestEvent, stageProgress } from '../progress.ts';
 import type { BibliographySource } from '../sources/bibliography/bibliography-source.ts';
 import { type Followed, followIfThere } from './follow-library.ts';
-import { formerItemsOf, keptLists, type ListReport, listReport } from './given-lists.ts';
+import { formerItemsOf, keptLists, type ListReport, listedPapers, listReport, removalWarning } from './given-lists.ts';
 import { tellLines } from './line-events.ts';
 import {
   type DecidedLists,
@@ -233,6 +233,7 @@ async function mergeFound(
   const removed = library.lists
     .some([...removeLists, ...moved.map(({ list }) => list.id)])
     .filter(({ origin }) => moved.every(({ list }) => list.origin !== origin));
+  const listedBefore = lists.given.map(({ list }) => listedPapers(library, list));
   const { inForce, changedKeys, stopped } = await updateLibrary(library, {
     evidence: gatherEvidence(library, request, found),
     given: lists.given,
@@ -252,8 +253,15 @@ async function mergeFound(
   return {
     stopped,
     ...(changedKeys.length > 0 && { changedKeys }),
-    lists: lists.given.map((list) =>
-      listReport(library, { ...list, warnings: [...list.warnings, ...inForce.warningsFor(list.list.id, isKnown)] }),
+    lists: lists.given.map((list, at) =>
+      listReport(library, {
+        ...list,
+        warnings: [
+          ...removalWarning(library, list.list, listedBefore[at]!),
+          ...list.warnings,
+          ...inForce.warningsFor(list.list.id, isKnown),
+        ],
+      }),
     ),
   };
 }

@@ -26,6 +26,8 @@ export interface LibraryUpdate extends GivenResolving {
   readonly given?: readonly ReadList[];
   /** A list of the library on which decisions changed, with those that it had. */
   readonly decided?: { readonly list: string; readonly before: ListDecisions };
+  /** A list of the library as today's reader reads its text. Sources are not asked for its lines again. */
+  readonly reread?: ReadList | undefined;
   /** Lists that go, with what only they print. */
   readonly removed?: readonly ListHead[];
   /** Keys of records that go with their strings. */
@@ -57,7 +59,8 @@ export async function updateLibrary(library: Library, update: LibraryUpdate): Pr
   const { given = [], decided, removed = [], removedRecords = [], decisions, signal, onSlow } = update;
   const lines =
     decided && decidedLines(library, decided.list, { ...decided, now: decisions.get(decided.list) }, onSlow);
-  const again = decided !== undefined && lines === null ? [readWhole(library, decided.list, onSlow)] : [];
+  const whole = decided !== undefined && lines === null ? readWhole(library, decided.list, onSlow) : update.reread;
+  const again = whole === undefined ? [] : [whole];
   const lists = [...given, ...again];
   const inForce = putInForce(decisions, lists);
   const now = inForce.checked.decided;

@@ -61,7 +61,8 @@ export function clusterForms(
   groups.joinAlong(byTitle.filter((edge) => !isCut(edge, forms, apart)));
   groups.joinStrings(edges.filter(({ rule }) => rule === 'title-in-string'));
   groups.joinRetitled();
-  groups.joinLocated();
+  groups.joinLocated('key');
+  groups.joinLocated('cutKey');
   joinPlaces(forms, edges, groups);
   return { works: groups.works(), ambiguities, ruleOf: groups.ruleOf };
 }
@@ -178,9 +179,9 @@ class Groups {
   }
 
   /** A reference without a title joins the best known work at its location, unless two are known equally well. */
-  joinLocated(): void {
+  joinLocated(by: 'key' | 'cutKey'): void {
     const forms = this.#forms;
-    for (const [key, located] of groupBy(forms.keys(), (at) => forms[at]!.locator?.key)) {
+    for (const [key, located] of groupBy(forms.keys(), (at) => forms[at]!.locator?.[by])) {
       if (!key || located.length === 1) continue;
       for (const at of located.filter((one) => forms[one]!.wholeString !== null)) {
         const near = located

@@ -17,6 +17,9 @@ export function asReference({ authors, year, venue, print, identifiers }: Stored
   const [{ literal, family, 'non-dropping-particle': particle } = {}] = toCslNames(authors.slice(0, 1));
   const who = abbreviationInNormalCase(literal ?? withParticle(particle, family));
   const where = venue === null ? print?.pages && `p. ${print.pages}` : [venue, print?.volume].filter(Boolean).join(' ');
+  // PubMed's short references leave the authors out.
+  const isShort = who === '' && venue !== null && print?.volume !== undefined && print.pages !== undefined;
+  if (isShort && year !== null) return { title: `${where}, ${print.pages} (${year})`, titleStatus: 'missing' };
   const byline = who === '' && year === null ? '' : [who || 'Anonymous', year].filter(Boolean).join(' ');
   const title = [byline, where].filter(Boolean).join(', ') || (identifiers.doi ?? 'Untitled');
   return { title, titleStatus: 'missing' };

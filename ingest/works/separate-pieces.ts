@@ -39,7 +39,7 @@ export function isMislinked(a: Form, b: Form): boolean {
 /** Pieces of one title in different places, such as the editorials of two issues. Versions of a work differ in type. */
 export function areSeparatePieces(a: Form, b: Form): boolean {
   const [one, other] = [a.record, b.record];
-  if (one === undefined || other === undefined) return false;
+  if (one === undefined || other === undefined) return one === other && areBookAndArticle(a, b);
   const isOtherIssue = differIn('volume', a, b) || differIn('issue', a, b);
   const isOtherPage = differIn('pages', a, b);
   const isOtherYear = one.year !== null && other.year !== null && one.year !== other.year;
@@ -61,6 +61,18 @@ export function areSeparatePieces(a: Form, b: Form): boolean {
     return false;
   const isOtherVenue = areOtherVenues(one, other);
   return isOtherIssue || isOtherPage || isOtherVenue || haveOpposedIdentifiers(one.identifiers, other.identifiers);
+}
+
+/** A database's reference to a paper in a journal or in proceedings. */
+export function isInSerial({ place }: Form): boolean {
+  return place !== undefined && (place.kind === 'paper-conference' || Boolean(place.volume && place.page));
+}
+
+/** An author may give a later book the title of an article. */
+function areBookAndArticle(a: Form, b: Form): boolean {
+  const [book, article] = a.place?.kind === 'book' ? [a, b] : [b, a];
+  if (book.place?.kind !== 'book' || !isInSerial(article) || article.wholeString !== null) return false;
+  return Math.abs((book.comparable.year ?? Number.NaN) - (article.comparable.year ?? Number.NaN)) > 1;
 }
 
 /** The authors who share a surname have other given names, and something else speaks against one team too. */

@@ -25,6 +25,7 @@ export function identityKeys(form: Form): string[] {
   const keys = ownKeys(form);
   for (const alias of form.record?.aliases ?? []) keys.push(alias);
   if (form.locator?.key) keys.push(form.locator.key);
+  if (form.locator?.cutKey) keys.push(form.locator.cutKey);
   return keys;
 }
 

@@ -1,6 +1,7 @@
 /** A work without a record, as the references to it describe it. */
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import type { Author, PaperType, PrintDetails, StoredPaper } from '../../graph/model/paper.ts';
+import { isCutFrom } from '../../graph/names/cut-surname.ts';
 import { titleInNormalCase, venueInNormalCase } from '../../graph/names/normal-case.ts';
 import { typeOfPrintedVenue } from '../../graph/names/printed-venue.ts';
 import { isDecorated, withoutFormatting } from '../titles.ts';
@@ -8,11 +9,13 @@ import type { Form } from './forms.ts';
 import { asBookTitle, asReference, isIndexEntry, isShortened } from './index-entry.ts';
 import { isBook } from './join-places.ts';
 import { chooseId, ownedOnly, unite } from './paper-id.ts';
+import { isInSerial } from './separate-pieces.ts';
 import { isOfBookPublisher, mayBeOfReview } from './source-kind.ts';
 
 export function stubPaper(all: readonly Form[], preferred: Form, isOwned: (key: string) => boolean): StoredPaper {
   const year = usualYear(all);
-  const isOfBook = isBook(all);
+  // Scopus prints many an article as it prints a book, by its title alone.
+  const isOfBook = isBook(all) && !all.some((form) => isInSerial(form) && form.identifiers.doi !== undefined);
   // Identifiers of a book's other editions are only aliases.
   const forms = isOfBook ? all.filter(({ comparable }) => (comparable.year ?? year) === year) : all;
   const isDoubtful = (form: Form) => isOfBook && isIndexEntry(form) && !isOwnDoi(form.identifiers.doi ?? '', forms);
@@ -128,7 +131,8 @@ function usualYear(forms: readonly Form[]): number | null {
 function longestList(preferred: Form, forms: readonly Form[]): readonly Author[] {
   let longest = preferred.prints[0]!.authors;
   for (const { prints } of [preferred, ...forms])
-    for (const { authors } of prints) if (authors.length > longest.length) longest = authors;
+    for (const { authors } of prints)
+      if (authors.length > longest.length || (authors.length === 1 && isCutFrom(longest, authors))) longest = authors;
   return longest;
 }
 

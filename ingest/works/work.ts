@@ -8,8 +8,10 @@ import { titleInNormalCase, venueInNormalCase } from '../../graph/names/normal-c
 import { listSource, pdfSource, type SourceRecord } from '../evidence.ts';
 import { withoutFormatting } from '../titles.ts';
 import type { Form } from './forms.ts';
+import { isIndexEntry } from './index-entry.ts';
 import { combineNotes, combinePrint } from './notes.ts';
 import { chooseId, ownedOnly, unite } from './paper-id.ts';
+import { hasIsbn } from './source-kind.ts';
 import { mostPrinted, stubPaper } from './stub-paper.ts';
 
 export interface Work {
@@ -59,8 +61,11 @@ function fullPaper(
 ): StoredPaper {
   const own = withPdfsCompleted(records, forms);
   const first = own[0]!;
-  const printed = forms.filter(
-    (form) => form.record === undefined && form.comparable.compact === preferred.comparable.compact,
+  // A database's reference has no title to compare. Its DOI for a book is often that of a review.
+  const printed = forms.filter((form) =>
+    isIndexEntry(form)
+      ? first.type !== 'book' || hasIsbn(form.identifiers.doi ?? '')
+      : form.record === undefined && form.comparable.compact === preferred.comparable.compact,
   );
   const identified = [
     ...own.map((record) => ({ identifiers: record.identifiers, isPublished: published.has(record.type) })),

@@ -10,7 +10,10 @@ const announced = (doctor) =>
 
 /** By release and key. `docs/upgrading.md` announces these under "Cited works". */
 const changes = {
+  // This release read the .bbl file as plain text.
+  '557a6dd': { anon2019bibitem: { title: expect.stringContaining('{Aalto}, A., {Holm}, E.') } },
   '58e9e3c': {
+    holm2019aalto: { title: undefined },
     marsh2014: { title: 'Survey Estuary Model' },
     nidal2014: { title: 'Wave Analysis: Methods and Applications' },
     plum1966: { title: 'The diagnosis of silt and mud' },

@@ -25,6 +25,7 @@ export function rankedRecords(paper: StoredPaper, { records, listed }: VersionEv
   const merits = (record: PaperRecord) => [
     isOwn(record) && record.citationKey !== undefined && record.citationKey === paper.citationKey,
     isOwn(record),
+    isOwn(record) && record.identifiers.doi !== undefined,
     isListed(record),
     publishedTypes.has(record.type) && !/rxiv|^corr$/i.test(record.venue ?? ''),
     // The publisher's own record has the parts of names, and tells proceedings from journals.
@@ -63,7 +64,7 @@ export function completed(version: Version, records: readonly Version[]): Versio
       type: known.type === 'document' ? other.type : known.type,
       identifiers: { ...other.identifiers, ...known.identifiers },
       url: known.url ?? other.url,
-      print: { ...other.print, ...known.print },
+      print: { ...other.print, ...known.print, more: { ...other.print?.more, ...known.print?.more } },
     };
   }, version);
 }
@@ -71,6 +72,22 @@ export function completed(version: Version, records: readonly Version[]): Versio
 function isSameVersion(a: Version, b: Version): boolean {
   if (a.identifiers.doi !== undefined && b.identifiers.doi !== undefined)
     return a.identifiers.doi === b.identifiers.doi;
-  if (a.year !== b.year) return false;
+  const gap = Math.abs((a.year ?? 0) - (b.year ?? 0));
+  if (gap <= 1 && isSamePlace(a.print, b.print)) return true;
+  // An article has no volume while it is in press, which may be in the year before.
+  const isInPress = a.type === 'article-journal' && b.type === a.type && !(a.print?.volume && b.print?.volume);
+  if (gap > Number(isInPress)) return false;
   return a.venue === null || b.venue === null ? a.type === b.type : isSameVenue(a.venue, b.venue);
+}
+
+type Place = { readonly volume?: string | undefined; readonly pages?: string | undefined };
+
+/** Of two descriptions of one work. Databases agree on volume or first page more often than on the name of the venue. */
+export function isSamePlace(a: Place = {}, b: Place = {}): boolean {
+  const [volume, otherVolume, page, otherPage] = [a.volume, b.volume, a.pages, b.pages].map(
+    (text) => /[1-9]\d*/.exec(text ?? '')?.[0],
+  );
+  if (volume !== undefined && otherVolume !== undefined)
+    return volume === otherVolume && (page === otherPage || volume.length > 1);
+  return page !== undefined && page === otherPage && page !== '1';
 }

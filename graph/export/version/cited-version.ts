@@ -5,12 +5,14 @@
 import type { VersionEvidence } from '../../engine/library-view.ts';
 import type { Identifiers } from '../../model/identifiers.ts';
 import type { PrintDetails, StoredPaper } from '../../model/paper.ts';
+import { isCutFrom } from '../../names/cut-surname.ts';
 import { titleInNormalCase, venueInNormalCase } from '../../names/normal-case.ts';
 import { isSameVenue } from '../../names/venue-names.ts';
 import { venueTitle } from '../../names/venue-titles.ts';
-import { completed, isOwn, publishedTypes, rankedRecords, type Version } from './choose-record.ts';
+import { completed, isOwn, isSamePlace, publishedTypes, rankedRecords, type Version } from './choose-record.ts';
 import {
   agreed,
+  mostCommon,
   namesInTitle,
   type ReadReference,
   readReference,
@@ -32,7 +34,8 @@ export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noE
   const first = entry ?? records[0];
   const stated = first === undefined ? fromReferences(paper, references) : completed(first, records);
   const tidy = isUsers ? stated : tidied(stated);
-  const imprints = references.filter((reference) => isOfVersion(reference, tidy)).map(({ imprint }) => imprint);
+  const citing = references.filter((reference) => isOfVersion(reference, tidy));
+  const imprints = citing.map(({ imprint }) => imprint);
   const version = isUsers ? tidy : withFullVenue(tidy, imprints);
   const { authors, year, publishedOn, venue, type, url } = version;
   const titles = [...records, ...references].flatMap((other) => other.title ?? []);
@@ -52,7 +55,10 @@ export function citedVersion(paper: StoredPaper, evidence: VersionEvidence = noE
     type,
     url,
     identifiers: identifiersOf(version, paper, records, references),
-    print: Object.assign(agreedPrint(version, imprints), version.print, { properNames, more }),
+    print: Object.assign(agreedPrint(version, imprints), indexedPrint(version, citing), version.print, {
+      properNames,
+      more,
+    }),
   };
 }
 
@@ -65,7 +71,8 @@ function isFromDatabase({ status, titleStatus, type }: StoredPaper, { references
 
 /** The merge has read these references already, and has chosen the edition that most of them cite. */
 function asIndexed(paper: StoredPaper, { references }: VersionEvidence): StoredPaper {
-  const authors = usualAuthors(references.filter(({ year }) => year === paper.year)) ?? paper.authors;
+  const whole = references.filter(({ year, authors }) => year === paper.year && !isCutFrom(authors, paper.authors));
+  const authors = usualAuthors(whole) ?? paper.authors;
   return { ...paper, authors, title: paper.titleStatus === 'missing' ? '' : paper.title };
 }
 
@@ -79,22 +86,27 @@ function personalFields({ print }: StoredPaper): PrintDetails['more'] {
 /** A paper without a record. The lines of lists that name it are no references: their words after the title are comments. */
 function fromReferences(paper: StoredPaper, references: readonly ReadReference[]): Version {
   if (references.length === 0) return paper;
-  const imprint = usualImprint(references.filter(({ year }) => year === paper.year));
-  const { doi: _, ...identifiers } = paper.identifiers;
+  const { doi, ...identifiers } = paper.identifiers;
+  // A database has linked its reference to the DOI, so that is the version to cite.
+  const linked = references.filter(
+    (one) => one.print !== undefined && doi !== undefined && one.identifiers.doi === doi,
+  );
+  const year = linked.some((one) => one.year === paper.year) ? paper.year : (linked[0]?.year ?? paper.year);
+  const imprint = usualImprint(references.filter((one) => one.year === year));
   const isUntitled = ({ title, print, authors, year, venue, raw }: ReadReference) =>
     title === null &&
     ((type === 'article-journal' && print !== undefined) ||
       (authors.length > 0 && year !== null && (venue !== null || raw.endsWith(`${year})`))));
   const type = imprint?.type ?? (paper.type === 'webpage' ? 'webpage' : 'document');
   return {
-    year: paper.year,
+    year,
     publishedOn: null,
     // The graph shows the whole reference where it has no title.
     title: references.every(isUntitled) ? '' : withVowellessAcronyms(paper.title),
     authors: usualAuthors(references) ?? [],
     type,
     venue: imprint?.venue || null,
-    identifiers,
+    identifiers: linked.length > 0 ? paper.identifiers : identifiers,
     url: publishedTypes.has(type) ? null : (agreed(references.map((one) => one.imprint.url)) ?? null),
     print: type === 'report' || type === 'thesis' ? known({ issue: imprint?.issue, genre: imprint?.genre }) : {},
   };
@@ -128,10 +140,13 @@ function tidied(version: Version): Version {
   };
 }
 
-function isOfVersion({ year, imprint, identifiers, raw }: ReadReference, version: Version): boolean {
+function isOfVersion({ title, year, print, imprint, identifiers, raw }: ReadReference, version: Version): boolean {
   const volume = version.print?.volume;
   const { doi } = version.identifiers;
   if (doi !== undefined && identifiers.doi !== undefined) return identifiers.doi === doi;
+  // A database's reference without title was joined by its place, and its journal may be abbreviated past recognition.
+  if (print !== undefined && ((title === null && year === version.year) || isSamePlace(print, version.print)))
+    return true;
   const isSameTime =
     volume === undefined || imprint.volume === undefined ? year === version.year : volume === imprint.volume;
   if (version.type === 'report' && imprint.issue !== undefined && imprint.issue === version.print?.issue) return true;
@@ -161,6 +176,15 @@ function agreedPrint({ type }: Version, imprints: readonly Imprint[]): PrintDeta
   if (type === 'article-journal') return known({ volume: of('volume'), issue: of('issue'), pages: of('pages') });
   if (type === 'report') return known({ issue: of('issue') });
   return type === 'paper-conference' || type === 'chapter' ? known({ pages: of('pages') }) : {};
+}
+
+/** The volume and pages that databases print most often. One gives the first page, another the range. */
+function indexedPrint({ type }: Version, references: readonly ReadReference[]): PrintDetails {
+  const prints = type === 'book' ? [] : references.flatMap(({ print }) => print ?? []);
+  const volume = mostCommon(prints.flatMap((print) => print.volume ?? []));
+  const pages = prints.flatMap((print) => ((print.volume ?? volume) === volume && print.pages) || []);
+  const ranges = pages.filter((range) => range.includes('-'));
+  return known({ volume, pages: mostCommon(ranges) ?? mostCommon(pages) });
 }
 
 /** A DOI that no record has counts unless the references that print it describe another version. */

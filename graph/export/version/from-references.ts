@@ -29,6 +29,7 @@ export function readReference(reference: PrintedReference): ReadReference {
     year,
     venue,
     identifiers,
+    ...(print && { print }),
     imprint: readImprint(at < 0 ? fromVenue || (/https?:.*/.exec(raw)?.[0] ?? '') : raw.slice(at + whole.length)),
   };
 }
@@ -38,6 +39,10 @@ export function agreed<T>(values: readonly (T | undefined)[]): T | undefined {
   const given = values.filter((value) => value !== undefined);
   if (given.length < 2) return given[0];
   return [...groupBy(given, (value) => value)].find(([, same]) => 2 * same.length > given.length)?.[0];
+}
+
+export function mostCommon(values: readonly string[]): string | undefined {
+  return best([...groupBy(values.toSorted(), (value) => value).values()], (same) => [same.length])?.[0];
 }
 
 /** The imprint that most references share, a published one if there is any. */

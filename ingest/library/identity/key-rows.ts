@@ -138,7 +138,7 @@ export class KeyRows {
 
   /**
    * Records the keys that the user's bibliographies have for these papers now. Such a key is taken from another paper, unless
-   * a bibliography has it for that paper too.
+   * a bibliography has it for that paper too, which still exists.
    */
   setOwn(own: ReadonlyMap<string, readonly string[]>): string[] {
     const before = this.#rows([...own.keys()]);
@@ -156,7 +156,7 @@ export class KeyRows {
     const changed = dropped.map(([paper]) => paper);
     for (const [paper, key] of claims) {
       const [holder = paper, , rank] = holders.get(key.toLowerCase()) ?? [];
-      if (rank === ranks.own) continue;
+      if (rank === ranks.own && (own.has(holder) || this.#exists(holder))) continue;
       holders.set(key.toLowerCase(), [paper, key, ranks.own, 0]);
       granted.push([paper, key]);
       changed.push(paper, holder);
@@ -180,6 +180,10 @@ export class KeyRows {
     for (const [paper, [first]] of this.#rows(ids.filter((id) => !seen.has(id))))
       if (first![3] <= last) papers.set(first![1], paper);
     for (const id of ids) seen.add(id);
+  }
+
+  #exists(paper: string): boolean {
+    return this.#connection.get('SELECT 1 FROM works WHERE id = ?', [paper]) !== undefined;
   }
 
   #lastRow(): number {

@@ -176,7 +176,17 @@ export class ListRows {
     return this.#connection.all<[string]>('SELECT id FROM read_lists').map(([id]) => id);
   }
 
+  /** Ids of the lists that an earlier release has read, and that are to be read again. */
+  stale(): string[] {
+    return this.#connection.all<[string]>('SELECT id FROM stale_lists ORDER BY id').flat();
+  }
+
+  takeStale(list: string): void {
+    this.#connection.run('DELETE FROM stale_lists WHERE id = ?', [list]);
+  }
+
   remove(list: string): void {
+    this.takeStale(list);
     this.#connection.run('DELETE FROM released_matches WHERE list = ?', [list]);
     this.#removeEntries(list);
     this.#connection.run('DELETE FROM read_lists WHERE id = ?', [list]);

@@ -41,7 +41,7 @@ describe('papers of a ready-made graph', () => {
     before.close();
     const file = new Connection(path);
     file.exec(
-      "DROP TABLE changed_lines; DROP INDEX line_papers_by_line; DROP INDEX line_keys_by_line; CREATE INDEX line_keys_by_list ON line_keys (list); DROP TABLE stale_forms; DROP TABLE former_ids; DROP TABLE released_matches; DROP TABLE pending_references; DROP TABLE citation_keys; DROP TABLE imported_citations; UPDATE schema_parts SET version = 1 WHERE name = 'library'",
+      "DROP TABLE changed_lines; DROP INDEX line_papers_by_line; DROP INDEX line_keys_by_line; CREATE INDEX line_keys_by_list ON line_keys (list); DROP TABLE saved; DROP TABLE upgraded_keys; DROP TABLE stale_lists; DROP TABLE stale_forms; DROP TABLE former_ids; DROP TABLE released_matches; DROP TABLE pending_references; DROP TABLE citation_keys; DROP TABLE imported_citations; UPDATE schema_parts SET version = 1 WHERE name = 'library'",
     );
     file.close();
     const library = openLibrary({ path });

@@ -123,11 +123,11 @@ describe('a reference without title', () => {
     ]);
   });
 
-  it('stays apart when author, year, source, volume, page or DOI differs', async () => {
+  it('stays apart when author, initial, year, volume, page or DOI differs', async () => {
     const changes = [
       ['VANECK', 'HOLM'],
       ['2001', '2002'],
-      ['COAST', 'PHYS'],
+      [/VANECK.*COAST/, 'VANECK P, 2001, PHYS'],
       ['V12', 'V13'],
       ['P45', 'P46'],
       ['P45', 'P45, DOI 10.4321/x'],
