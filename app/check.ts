@@ -1,69 +1,113 @@
-/** Checks a reading list, for `stemma check` and the library. */
+/** Checks a reading list, for `stemma check`, assistants and the library. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, isAbsolute, relative, resolve } from 'node:path';
 import { bundledBibliographies } from '../data/index.ts';
+import { checkListSize } from '../graph/model/input-limits.ts';
 import type { ReadingList } from '../graph/model/reading-list.ts';
 import {
+  checkGiven,
   checkList,
   type FindingKind,
   findingsSince,
-  type IngestReport,
-  ingest,
+  followIfThere,
+  type IngestOptions,
   openLocalFile,
   patchOf,
   type Stores,
   splitAccepted,
 } from '../ingest/index.ts';
-import type { CheckedFile } from './checked-file.ts';
-import type { Online } from './online.ts';
+import { type CheckedFile, coverageOf } from './checked-file.ts';
+import { executePlan, listsPlan, withProgressOf } from './ingest-plan.ts';
+import { describeOnline, type Online } from './online.ts';
 import { packageVersion } from './package-version.ts';
+import type { CheckResult, TextInput } from './stemma.ts';
 
-export interface Checking {
-  /** The id of the list, then that of a version to compare it with, which is removed afterwards. */
-  readonly ids: readonly string[];
-  /** The file, URL or name that the patch is for. */
-  readonly name: string;
-  /** The report of the ingest that has just read the list, if there was one. */
-  readonly ingested?: IngestReport | undefined;
+export interface Checking extends Required<IngestOptions> {
   readonly online: Online;
   readonly home: string;
   /** Default: all. */
   readonly kinds?: readonly FindingKind[] | undefined;
   readonly links: boolean;
-  readonly allowPrivate?: boolean;
+  readonly allowPrivate?: boolean | undefined;
+  /** An earlier version of the list, whose findings are left out. */
+  readonly since?: string | undefined;
+  /** Also ingests the list. */
+  readonly keep?: boolean | undefined;
 }
 
-export async function checkFile(stores: Stores, checking: Checking): Promise<CheckedFile> {
-  const { ids, name, ingested, online, home, kinds, links, allowPrivate = false } = checking;
-  const [id = '', former] = ids;
-  const unreached = ingested?.online.noNetwork === true ? { online: ingested.online } : null;
-  const isOnline = unreached === null && !online.offline;
-  const atHand = [await openLocalFile(bundledBibliographies(), { name: 'bundled' })];
-  const asked = { ...(kinds && { kinds }), sources: isOnline ? online.open.sources : [], atHand };
+/** @param input a file, URL or text, or the id of a stored list */
+export async function checkFile(
+  stores: Stores,
+  input: string | TextInput,
+  checking: Checking,
+): Promise<{ readonly list: ReadingList; readonly file: CheckedFile }> {
+  const { online, home, kinds, links, allowPrivate = false, since } = checking;
+  const name = typeof input === 'string' ? input : input.name;
+  const isStored = typeof input === 'string' && !existsSync(input) && since === undefined;
+  const stored = isStored ? stores.library.lists.find(input)?.list : undefined;
   const linkOptions = { userAgent: `Stemma/${packageVersion()}`, ...(allowPrivate && { permits: () => true }) };
-  const all = await checkList(stores, { ...asked, list: id, links: isOnline && links ? linkOptions : null });
-  const { list } = stores.library.lists.find(id)!;
-  const { open, accepted } = await splitAccepted(list, all.findings, home);
-  const report = { ...all, ...unreached, findings: open, accepted };
-  if (former === undefined) return { ...report, ...(await patchFor(name, report, list, ingested)), since: null };
-  const before = await checkList(stores, { ...asked, list: former, links: null });
-  const formerText = stores.library.lists.find(former)!.list.text;
-  const { added: findings, ...since } = findingsSince(open, { ...before, text: formerText });
-  await ingest(stores, { lists: [], collections: [], sources: [], removeLists: [former] });
-  return { ...report, findings, ...(await patchFor(name, { findings }, list, ingested)), since };
+  const how = {
+    ...(kinds && { kinds }),
+    sources: online.offline ? [] : online.open.sources,
+    atHand: [await openLocalFile(bundledBibliographies(), { name: 'bundled' })],
+    links: links && !online.offline ? linkOptions : null,
+  };
+  await followIfThere(stores);
+  const [checked, former] = stored
+    ? [{ list: stored, report: await checkList(stores, { ...how, list: stored.id }) }]
+    : await checkGiven(stores, ...(await requestFor(stores, input, how, checking)));
+  const { list, report } = checked!;
+  const { open, accepted } = await splitAccepted(list, report.findings, home);
+  const before = since === undefined ? undefined : (former ?? checked!);
+  const compared = before && findingsSince(open, { findings: before.report.findings, text: before.list.text });
+  const findings = compared?.added ?? open;
+  const patch = await patchFor(name, findings, list, stored === undefined);
+  const left = compared === undefined ? null : { stayed: compared.stayed, gone: compared.gone };
+  return { list, file: { ...report, findings, accepted, ...patch, since: left } };
+}
+
+async function requestFor<T>(stores: Stores, input: string | TextInput, how: T, checking: Checking) {
+  const { online, home, kinds, allowPrivate = false, since, keep } = checking;
+  if (typeof input !== 'string') checkListSize(input.name, Buffer.byteLength(input.text));
+  const reading = { bibliographies: [], names: true, online, allowPrivate, asManuscript: true };
+  const plan = await listsPlan(since === undefined ? [input] : [input, since], reading);
+  const request = { ...(await plan.request()), home };
+  if (keep === true) {
+    const own = {
+      inputs: plan.inputs.slice(0, 1),
+      request: async () => ({ ...request, lists: request.lists.slice(0, 1) }),
+    };
+    await executePlan(stores, { ...plan, ...own }, { ...checking, always: true });
+  }
+  // Only `missing` needs the references of the listed papers, and nothing needs their citing papers.
+  const depth = kinds?.includes('missing') === false ? 0 : 1;
+  const hooks = { signal: checking.signal, onEvent: withProgressOf(plan, request, checking.onEvent) };
+  return [{ ...request, depth, citations: 0 }, how, hooks] as const;
+}
+
+/** A check as the library and assistants get it. */
+export function toCheckResult(file: CheckedFile, online: Online): CheckResult {
+  const notes = [
+    ...(online.offline
+      ? ['Offline: no source was asked and no link was requested.']
+      : describeOnline(file.online, online)),
+    ...file.unchecked.map(({ url, why }) => `${url} was not checked: ${why}.`),
+  ];
+  const { list, findings, summary, uncheckedEntries, accepted, patch } = file;
+  return { list, findings, summary, uncheckedEntries, accepted, patch, complete: coverageOf(file) === 'all', notes };
 }
 
 /** A file that was just read is patched as it is on disk; any other list as it is stored. */
 async function patchFor(
   name: string,
-  { findings }: Pick<CheckedFile, 'findings'>,
+  findings: CheckedFile['findings'],
   { text: stored, format, origin }: ReadingList,
-  ingested: IngestReport | undefined,
+  isRead: boolean,
 ): Promise<Pick<CheckedFile, 'path' | 'patch'>> {
   if (format === 'pdfs') return { path: name, patch: '' };
   const edits = findings.flatMap((finding) => finding.edits);
-  if (ingested === undefined || !isAbsolute(origin))
-    return { path: name, patch: patchOf(stored, basename(name), edits) };
+  if (!isRead || !isAbsolute(origin)) return { path: name, patch: patchOf(stored, basename(name), edits) };
   const inFolder = relative(process.cwd(), resolve(name)).replaceAll('\\', '/');
   const path = inFolder.startsWith('..') ? basename(name) : inFolder;
   const bytes = await readFile(origin);

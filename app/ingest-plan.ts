@@ -262,13 +262,18 @@ export interface PlanOptions {
   readonly signal: AbortSignal;
 }
 
+/** Adds the pace and the requests of each source to the events. */
+export function withProgressOf(plan: IngestPlan, { sources }: IngestRequest, onEvent: PlanOptions['onEvent']) {
+  return withPace(withRequests(onEvent, sources, Date.now, plan.budgetLeft), Date.now);
+}
+
 /** @returns null when everything was in already */
 export function executePlan(stores: Stores, plan: IngestPlan, options: PlanOptions): Promise<IngestReport | null> {
   const { always, home, signal } = options;
   let { onEvent } = options;
   const request = async () => {
     const asked = { ...(await plan.request()), home };
-    onEvent = withPace(withRequests(options.onEvent, asked.sources, Date.now, plan.budgetLeft), Date.now);
+    onEvent = withProgressOf(plan, asked, options.onEvent);
     return asked;
   };
   return runInputs(stores, plan.inputs, request, {

@@ -1,5 +1,4 @@
 /** Assembles the library from the parts that the commands and the server use. */
-import { existsSync } from 'node:fs';
 import { z } from 'zod';
 import { paperLimit, questionText } from '../graph/answers/parameters.ts';
 import { type Question, question as typedQuestion } from '../graph/answers/question.ts';
@@ -10,8 +9,7 @@ import { exportSelection, type Selection } from '../graph/export/export-selectio
 import { type Answered, answerOf, ask, askTyped, namedPaper, type QuestionOf, StemmaError } from '../graph/index.ts';
 import { checkListSize } from '../graph/model/input-limits.ts';
 import { findingKinds, type IngestEvent, type IngestReport, type Stores } from '../ingest/index.ts';
-import { checkFile } from './check.ts';
-import { coverageOf } from './checked-file.ts';
+import { checkFile, toCheckResult } from './check.ts';
 import { type Config, readConfig } from './config.ts';
 import { expandPapers, isIncomplete, type Noted } from './grow.ts';
 import { holdEngine } from './held-engine.ts';
@@ -161,7 +159,7 @@ async function ingestInputs(
   { home }: Config,
   stores: Stores,
   inputs: readonly (string | TextInput)[],
-  how: { readonly online: Online; readonly asManuscript?: boolean },
+  how: { readonly online: Online },
   hooks: Hooks,
 ): Promise<IngestReport> {
   for (const input of inputs) if (typeof input !== 'string') checkListSize(input.name, Buffer.byteLength(input.text));
@@ -173,27 +171,13 @@ function check(
   config: Config,
   stores: Stores,
   list: string | TextInput,
-  { only, links = true }: CheckOptions,
+  { only, links = true, keep }: CheckOptions,
   hooks: Hooks,
 ): Promise<CheckResult> {
   const kinds = checked(z.array(z.enum(findingKinds)).optional(), only);
-  const isStored = typeof list === 'string' && !existsSync(list) && stores.library.lists.find(list) !== undefined;
   return withOnline(config, {}, async (online) => {
-    const ingested = isStored
-      ? undefined
-      : await ingestInputs(config, stores, [list], { online, asManuscript: true }, hooks);
-    hooks.signal.throwIfAborted();
-    const name = typeof list === 'string' ? list : list.name;
-    const ids = [ingested?.lists[0]?.id ?? name];
-    const file = await checkFile(stores, { ids, name, ingested, online, home: config.home, kinds, links });
-    const notes = [
-      ...(online.offline
-        ? ['Offline: no source was asked and no link was requested.']
-        : describeOnline(file.online, online)),
-      ...file.unchecked.map(({ url, why }) => `${url} was not checked: ${why}.`),
-    ];
-    const { findings, accepted, patch } = file;
-    return { list: file.list, findings, accepted, patch, complete: coverageOf(file) === 'all', notes };
+    const { file } = await checkFile(stores, list, { ...hooks, online, home: config.home, kinds, links, keep });
+    return toCheckResult(file, online);
   });
 }
 

@@ -6,7 +6,7 @@ import type { Subject } from '../graph/answers/study.ts';
 import type { Answered as AnsweredQuestion } from '../graph/catalog/ask.ts';
 import type { QuestionAnswers, QuestionInputs, QuestionName } from '../graph/catalog/questions.ts';
 import type { ExportFormat } from '../graph/export/export-formats.ts';
-import type { Finding, FindingKind } from '../graph/model/finding.ts';
+import type { CheckSummary, Finding, FindingKind } from '../graph/model/finding.ts';
 import type { ListSummary } from '../graph/model/reading-list.ts';
 
 /** Each replaces the environment variable of its name; the other `STEMMA_…` variables, such as keys, apply as they are. */
@@ -93,12 +93,17 @@ export interface CheckOptions extends CallOptions, ProgressOptions {
   readonly only?: readonly FindingKind[];
   /** False: links are not requested. */
   readonly links?: boolean;
+  /** True: also ingests the list. */
+  readonly keep?: boolean;
 }
 
 export interface CheckResult {
   readonly list: { readonly id: string; readonly title: string };
   /** By line; papers that the list lacks come last. */
   readonly findings: readonly Finding[];
+  readonly summary: CheckSummary;
+  /** The entries that the summary counts as not checked. */
+  readonly uncheckedEntries: readonly { readonly line: number; readonly why: string }[];
   /** Findings that are left out because the list's decisions accept them. */
   readonly accepted: number;
   /** The proposed changes as a unified diff; empty if there are none. */
@@ -154,7 +159,7 @@ export interface Stemma {
   /** Finds papers by words of a title, name, author, venue or year, or by an identifier; best first, 20 by default. */
   search(words: string, options?: CallOptions & { readonly limit?: number }): Promise<readonly Paper[]>;
   lists(): Promise<readonly ListSummary[]>;
-  /** Reports what is wrong with a list. Takes the id of a stored list, or a file, URL or text, which it ingests first. */
+  /** Reports what is wrong with a list. Takes the id of a stored list, or a file, URL or text. Stores nothing. */
   check(list: string | TextInput, options?: CheckOptions): Promise<CheckResult>;
   export(request: ExportRequest, options?: CallOptions): Promise<string>;
   /** Safe to call twice. */

@@ -42,7 +42,7 @@ export function authorNames(authors: readonly Author[]): string[] {
 }
 
 /** Every identifier key that leads to a record: its own, then its aliases. */
-export function recordKeys({ identifiers, aliases = [] }: SourceRecord): string[] {
+export function recordKeys({ identifiers, aliases = [] }: Pick<SourceRecord, 'identifiers' | 'aliases'>): string[] {
   return [...identifierKeys(identifiers), ...aliases];
 }
 

@@ -26,7 +26,7 @@ export type { Stores } from './library/stores.ts';
 export { migrateNeo4j } from './library/upgrade/former-neo4j.ts';
 export { openBibtexFile } from './pipeline/bibtex-file.ts';
 export { acceptFindings, splitAccepted } from './pipeline/check/accepted.ts';
-export { type CheckReport, type CheckRequest, checkList } from './pipeline/check/check-list.ts';
+export { type CheckReport, type CheckRequest, checkGiven, checkList } from './pipeline/check/check-list.ts';
 export { patchOf } from './pipeline/check/patch.ts';
 export { findingsSince, type Since } from './pipeline/check/since.ts';
 export { examine } from './pipeline/doctor/examine.ts';

@@ -1,14 +1,13 @@
 /** `stemma check`: what is wrong with a reading list, for people, for CI, and as a patch. */
 import { checkFile } from '../../app/check.ts';
 import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
-import { listsPlan } from '../../app/ingest-plan.ts';
 import { describeOnline, type OnlineOptions, openOnline } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { StemmaError } from '../../graph/index.ts';
 import { acceptFindings, type FindingKind, findingKinds, writeWhole } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { runPlan } from '../run/ingesting.ts';
+import { withProgress } from '../run/ingesting.ts';
 import { checkAsMarkdown } from '../text/check-markdown.ts';
 import { checkAsSarif } from '../text/check-sarif.ts';
 import { checkInWords, uncheckedInWords } from '../text/check-text.ts';
@@ -21,6 +20,7 @@ export interface CheckCommandOptions extends Overrides, Pick<OnlineOptions, 'off
   readonly allowPrivate?: boolean;
   readonly patch?: boolean;
   readonly accept?: boolean;
+  readonly keep?: boolean;
   readonly format: string;
   readonly output?: string;
 }
@@ -40,21 +40,13 @@ export async function checkCommand(name: string, options: CheckCommandOptions): 
   }
   const config = configure(options);
   const online = openOnline(config, options);
-  const { since, allowPrivate = false } = options;
-  const names = since === undefined ? [name] : [name, since];
-  const plan = await listsPlan(names, { bibliographies: [], names: true, online, allowPrivate, asManuscript: true });
   const stores = await openStores(config, { create: true });
   try {
-    const report = (await runPlan(stores, plan, { json: false, always: true, home: config.home }))!;
-    const ids = report.lists.map(({ id }) => id);
-    const how = { online, home: config.home, kinds, links: options.links, allowPrivate };
-    const file = await checkFile(stores, { ...how, ids, name, ingested: report });
+    const how = { ...options, online, home: config.home, kinds };
+    const { list, file } = await withProgress(false, (hooks) => checkFile(stores, name, { ...how, ...hooks }));
     if (options.accept === true) {
       const today = new Date().toISOString().slice(0, 10);
-      const path = await acceptFindings(stores.library.lists.find(ids[0]!)!.list, file.findings, {
-        home: config.home,
-        today,
-      });
+      const path = await acceptFindings(list, file.findings, { home: config.home, today });
       process.stdout.write(printable(`${counted(file.findings.length, 'finding')} accepted in ${path}.\n`));
       return;
     }

@@ -1,11 +1,14 @@
-/** The tools that use the network and add to the graph. They never remove anything. */
+/** The tools that use the network. They may add to the graph, and never remove anything. */
 import type { McpServer, ServerContext } from '@modelcontextprotocol/server';
 import { z } from 'zod';
+import { checkFile, toCheckResult } from '../../app/check.ts';
 import type { Config } from '../../app/config.ts';
 import { expandPapers, fetchCitedTitles, ingestTopic, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import { openOnline } from '../../app/online.ts';
 import { expandOptions, maxTitles } from '../../graph/answers/growth.ts';
 import { type Engine, namedPaper } from '../../graph/index.ts';
-import type { IngestOptions, IngestReport, Stores } from '../../ingest/index.ts';
+import { findingKinds, type IngestOptions, type IngestReport, type Stores } from '../../ingest/index.ts';
+import { checkInWords } from '../text/check-text.ts';
 import { describeExpansion, describeTitles, describeUpdate } from '../text/growth-text.ts';
 import { describeReport } from '../text/report.ts';
 import { outcome, replied, type Told } from './outcome.ts';
@@ -60,6 +63,29 @@ export function addGrowthTools(server: McpServer, engine: Engine, config: Config
       const papers = await Promise.all(names.map(async (name) => (await namedPaper(engine, name)).id));
       const report = await fetchCitedTitles(config, stores, { papers, ...hooksOf(context) });
       return told(report, describeTitles(report));
+    }),
+  );
+  const check = {
+    ...shared,
+    annotations: { readOnlyHint: true, openWorldHint: true },
+    title: 'Verify references',
+    description:
+      'Compares the title, authors, year, venue and identifier of each reference with the records of the sources, and reports retractions. Use it before you give references to the user. Stores nothing. "Not found" does not prove that a work does not exist, and "not checked" is no confirmation.',
+    inputSchema: z.strictObject({
+      text: z.string().min(1).describe('BibTeX, RIS, CSL-JSON, a Markdown list, or one reference on each line'),
+      name: z.string().min(1).max(200).default('references').describe('The name of the file, for the patch'),
+    }),
+  };
+  server.registerTool('check', check, (list, context) =>
+    replied(async () => {
+      const online = openOnline(config, {});
+      const kinds = findingKinds.filter((kind) => kind !== 'missing');
+      const how = { ...hooksOf(context), online, home: config.home, kinds, links: false };
+      const { file } = await checkFile(stores, list, how).finally(() => online.open.close());
+      const answer = toCheckResult(file, online);
+      const isKnown = file.summary.notChecked === 0 || file.findings.length + file.summary.confirmed > 0;
+      const text = checkInWords(file) + answer.notes.join('\n');
+      return { text, outcome: { status: isKnown ? 'answered' : 'not-known', answer } };
     }),
   );
   const update = {

@@ -61,15 +61,16 @@ export function addLists(program: Command): void {
 export function addCheck(program: Command): void {
   program
     .command('check')
-    .argument('<list>', 'a reading list: its file or address')
-    .description('what is wrong with a reading list: retracted papers, dead links, wrong years, gaps')
+    .argument('<list>', 'a bibliography, a reading list or a manuscript as PDF: its file or URL')
+    .description('verify a bibliography or reading list: wrong entries, retracted papers, dead links, gaps')
     .option(
       '--only <kinds...>',
-      'only these: retracted, published, dead-link, moved-link, repeated, other-paper, wrong-year, misspelt-title, unresolved, missing',
+      'only these: retracted, published, dead-link, moved-link, repeated, other-paper, wrong-year, misspelt-title, wrong-authors, wrong-venue, wrong-identifier, unresolved, missing',
     )
     .option('--no-links', 'do not ask whether links are dead')
     .option('--patch', 'write the changes as a patch for `git apply`')
     .option('--accept', 'do not report again what is found now')
+    .option('--keep', 'also add the list to the graph, as ingest does')
     .option('--since <list>', 'only what an earlier version of the list did not have')
     .option('--format <format>', 'text, json, sarif or md', 'text')
     .option('--output <file>', 'write into a file instead of standard output')
@@ -81,10 +82,10 @@ export function addCheck(program: Command): void {
     .addHelpText(
       'after',
       `
-Exit codes: 0 nothing found, 1 something found, 3 nothing found, but some sources or hosts did not answer.
+Exit codes: 0 no findings, 1 findings, 3 no findings, but some sources or hosts did not answer.
 
 Examples:
-  stemma check README.md
+  stemma check thesis.bib
   stemma check README.md --patch | git apply
   stemma check README.md --only retracted dead-link --format sarif --output list.sarif\n`,
     )

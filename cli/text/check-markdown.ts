@@ -3,7 +3,7 @@
 import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
 import { printable } from '../../app/printable.ts';
 import type { ListFinding } from '../../ingest/index.ts';
-import { resultInWords, uncheckedInWords } from './check-text.ts';
+import { resultInWords, summaryInWords, uncheckedInWords } from './check-text.ts';
 import { counted } from './report.ts';
 
 /** GitHub takes comments of 65,536 characters. */
@@ -18,6 +18,7 @@ export function checkAsMarkdown(file: CheckedFile): string {
     `### ${escaped(path)}: ${summary}${gone}`,
     '',
     ...listed(findings),
+    ...summaryInWords(file).flatMap((line) => ['', line]),
     ...(since === null || since.stayed.length === 0
       ? []
       : folded(`${counted(since.stayed.length, 'finding')} from before`, listed(since.stayed))),

@@ -13,7 +13,10 @@ const rules: Readonly<Record<FindingKind, string>> = {
   repeated: 'The paper is listed twice',
   'wrong-year': 'The year is wrong',
   'other-paper': 'The identifier leads to another paper',
-  'misspelt-title': 'The title is misspelt',
+  'misspelt-title': "The title differs from the paper's record",
+  'wrong-authors': "The authors differ from the paper's record",
+  'wrong-venue': "The journal or conference differs from the paper's record",
+  'wrong-identifier': 'The paper has another identifier',
   unresolved: 'The line could not be resolved to a paper',
   missing: 'The list lacks a paper that many of its papers cite',
 };

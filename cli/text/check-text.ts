@@ -1,8 +1,10 @@
 /** What `stemma check` found: where and about what, in the form that editors and terminals make links of, and below it why. */
 import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
+import { groupBy } from '../../graph/model/group-by.ts';
 import { counted } from './report.ts';
 
 const shownUnchecked = 5;
+const shownLines = 20;
 
 export function checkInWords(file: CheckedFile): string {
   const { path, list, findings, since } = file;
@@ -12,15 +14,30 @@ export function checkInWords(file: CheckedFile): string {
   });
   const found = resultInWords(file);
   const summary = since === null ? found : `${found}, ${since.stayed.length} as before, ${since.gone.length} mended`;
-  return `${[...lines, `${list.title}: ${summary}.`].join('\n')}\n`;
+  return `${[...lines, ...summaryInWords(file), `${list.title}: ${summary}.`].join('\n')}\n`;
 }
 
-/** Never "nothing found" when no host answered. */
+/** The outcomes of the entries, and which were not checked. */
+export function summaryInWords({ summary, uncheckedEntries }: CheckedFile): string[] {
+  const { confirmed, differing, notFound, notChecked } = summary;
+  const total = confirmed + differing + notFound + notChecked;
+  const reasons = [...groupBy(uncheckedEntries, ({ why }) => why)].map(([why, entries]) => {
+    const more = entries.length > shownLines ? ` and ${entries.length - shownLines} more` : '';
+    const lines = entries.slice(0, shownLines).map(({ line }) => line);
+    return `Not checked (${why}): ${entries.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}${more}.`;
+  });
+  const counts = `${confirmed} confirmed, ${differing} differing, ${notFound} not found, ${notChecked} not checked`;
+  return total === 0 ? [] : [...reasons, `${counted(total, 'entry', 'entries')}: ${counts}.`];
+}
+
+/** Never "nothing found" of what was not checked. */
 export function resultInWords(file: CheckedFile): string {
   const isNew = file.since === null ? '' : 'new ';
   const isSilent = coverageOf(file) === 'none';
-  const open = file.notLookedUp === 0 ? '' : ` (${counted(file.notLookedUp, 'line')} not looked up everywhere)`;
-  if (file.findings.length === 0) return isSilent ? 'not checked (no host answered)' : `nothing ${isNew}found${open}`;
+  const { confirmed, differing, notChecked } = file.summary;
+  const none = notChecked === 0 ? `nothing ${isNew}found` : `no ${isNew}findings in what was checked`;
+  const clean = notChecked > 0 && confirmed + differing === 0 ? 'no entry could be checked' : none;
+  if (file.findings.length === 0) return isSilent ? 'not checked (no host answered)' : clean;
   return `${counted(file.findings.length, `${isNew}finding`)}${isSilent ? ' (no host answered)' : ''}`;
 }
 

@@ -31,6 +31,7 @@ export const contents: readonly Section[] = [
       { name: 'page', label: 'Use the page' },
       { name: 'keep', label: 'Keep papers and notes' },
       { name: 'cite-papers', label: 'Collect references' },
+      { name: 'verify-a-bibliography', label: 'Verify a bibliography' },
       { name: 'maintain-a-list', label: 'Maintain a reading list' },
     ],
   },

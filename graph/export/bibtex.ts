@@ -193,7 +193,7 @@ function genreOf(type: PaperType, { genre }: CslItem): string | undefined {
   return genre ?? (type === 'thesis' ? 'PhD thesis' : undefined);
 }
 
-function namesOf(names: readonly CslName[] | undefined): string | undefined {
+export function namesOf(names: readonly CslName[] | undefined): string | undefined {
   return names?.map(printName).join(' and ');
 }
 

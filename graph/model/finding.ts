@@ -8,6 +8,9 @@ export const findingKinds = [
   'other-paper',
   'wrong-year',
   'misspelt-title',
+  'wrong-authors',
+  'wrong-venue',
+  'wrong-identifier',
   'unresolved',
   'missing',
 ] as const;
@@ -27,6 +30,16 @@ export interface Finding {
   readonly proposal: string | null;
   /** The same as a change of the list's text; empty when the text does not show where. */
   readonly edits: readonly Edit[];
+}
+
+/** How many entries that name papers had each outcome. */
+export interface CheckSummary {
+  /** A record has the entry's title, authors, year, venue and identifier, as far as both state them. */
+  readonly confirmed: number;
+  readonly differing: number;
+  /** Every source answered, and none has the paper. */
+  readonly notFound: number;
+  readonly notChecked: number;
 }
 
 /** On one line, `find` becomes `put`; `find` stands there once. A line without anything left goes. */

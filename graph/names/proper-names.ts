@@ -63,7 +63,7 @@ export const isOrdinaryWord = memoize((word): boolean => {
 let wordList: string | undefined;
 
 /** Binary search in the text of the sorted list: a set of its 275,000 words would take 20 MB. */
-function isListed(word: string): boolean {
+export function isListed(word: string): boolean {
   wordList ??= `\n${readFileSync(createRequire(import.meta.url)('word-list').default, 'latin1')}\n`;
   for (let low = 0, high = wordList.length - 1; low < high; ) {
     const start = wordList.lastIndexOf('\n', (low + high) >> 1);

@@ -86,25 +86,7 @@ export interface IngestOptions {
  * @throws StemmaError what sources, lists and decisions say of bad input; `store-busy` when another writer does not end
  */
 export async function ingest(stores: Stores, given: IngestRequest, options: IngestOptions = {}): Promise<IngestReport> {
-  const topics = await fetchTopics(given, options);
-  const topicAt = new Map(topics.map(({ list }) => [list.origin, list]));
-  const withPdfs = await withAllPdfsRead(
-    { ...given, lists: given.lists.map((list) => topicAt.get(list.origin) ?? list) },
-    { ...options, deadlineMs: given.pdfDeadlineMs },
-  );
-  const { library } = stores;
-  const request = await withFormerPdfs(library, withPdfs);
-  const { onEvent = () => {}, signal } = options;
-  const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
-  onEvent({ type: 'stage', stage: 'read', done: lists.given.length, total: lists.given.length });
-  const decisions = parseListDecisions(await readListDecisions(library, lists, request));
-  const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
-  const formerItems = new Set(lists.given.flatMap((list) => formerItemsOf(list, request.lists)));
-  const open = lists.given.filter(({ list }) => !topicAt.has(list.origin));
-  const found = withTopics(
-    await lookUp(open, { ...request, onFound, formerItems }, decisions, onEvent, signal),
-    topics,
-  );
+  const { request, lists, topics, found } = await readAndLookUp(stores.library, given, options);
   const stored = await withCitedRecords(
     stores,
     request,
@@ -120,6 +102,29 @@ export async function ingest(stores: Stores, given: IngestRequest, options: Inge
   const notFetched = report.fetchedPdfs?.failed.filter(({ isTemporary }) => isTemporary).length ?? 0;
   const pdfsToRetry = request.lists.reduce((sum, { pdfs }) => sum + (pdfs?.toRetry ?? 0), notFetched);
   return pdfsToRetry === 0 ? report : { ...report, pdfsToRetry };
+}
+
+/** The steps of an ingest before anything is written. */
+export async function readAndLookUp(library: Library, given: IngestRequest, options: IngestOptions) {
+  const topics = await fetchTopics(given, options);
+  const topicAt = new Map(topics.map(({ list }) => [list.origin, list]));
+  const withPdfs = await withAllPdfsRead(
+    { ...given, lists: given.lists.map((list) => topicAt.get(list.origin) ?? list) },
+    { ...options, deadlineMs: given.pdfDeadlineMs },
+  );
+  const request = await withFormerPdfs(library, withPdfs);
+  const { onEvent = () => {}, signal } = options;
+  const lists = readGivenLists(request.lists, keptLists(library, request), request.home);
+  onEvent({ type: 'stage', stage: 'read', done: lists.given.length, total: lists.given.length });
+  const decisions = parseListDecisions(await readListDecisions(library, lists, request));
+  const onFound = request.isWatched === true ? await tellLines(lists.given, library, onEvent) : undefined;
+  const formerItems = new Set(lists.given.flatMap((list) => formerItemsOf(list, request.lists)));
+  const open = lists.given.filter(({ list }) => !topicAt.has(list.origin));
+  const found = withTopics(
+    await lookUp(open, { ...request, onFound, formerItems }, decisions, onEvent, signal),
+    topics,
+  );
+  return { request, lists, topics, found };
 }
 
 function withTopics(found: Found, topics: readonly GivenTopic[]): Found {
@@ -212,7 +217,7 @@ export async function storeFound(
   };
 }
 
-async function mergeFound(
+export async function mergeFound(
   library: Library,
   request: IngestRequest,
   found: Found,

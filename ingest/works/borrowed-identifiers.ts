@@ -30,18 +30,24 @@ export type FindImported = (ids: readonly string[]) => ReadonlyMap<string, Descr
 const otherScript = /[^\p{Script=Latin}\P{L}]{2}/u;
 const otherLanguage = / (?:der|die|das|und|von|bei|zur|des?|la|les?|du|el|los|en|del|della|di|da|dos|em|sur|une|na) /;
 
+const differIn = (pattern: RegExp, a: string, b: string): boolean => pattern.test(` ${a} `) !== pattern.test(` ${b} `);
+
+export function mayBeTranslation(a: string, b: string): boolean {
+  return differIn(otherScript, a, b) || differIn(otherLanguage, a.toLowerCase(), b.toLowerCase());
+}
+
 /** Whether an entry describes another work than the record of its identifier does. A translation is the same work. */
 export function isOtherWork(entry: Described, record: Described): boolean {
   const [a, b] = [entry.comparable, record.comparable];
   if (a.words === 0 || b.words === 0 || a.main === b.main || titleSimilarity(a, b, 0.75) >= 0.75) return false;
-  const differIn = (pattern: RegExp) => pattern.test(` ${a.normalized} `) !== pattern.test(` ${b.normalized} `);
   const isOtherYear = a.year !== null && b.year !== null && Math.abs(a.year - b.year) > 1;
-  if (!isOtherYear && differIn(otherScript)) return false;
+  if (!isOtherYear && differIn(otherScript, a.normalized, b.normalized)) return false;
   const [{ share }, shared] = [compareDescriptions(a, b), sharedStems(a, b)];
   const firstPage = ({ print }: Described) => /[1-9]\d*/.exec(print?.pages ?? '')?.[0];
   const isSamePage = firstPage(entry) !== undefined && firstPage(entry) === firstPage(record);
   if (share < 0.34) return shared < 0.8;
-  if (!isOtherYear && (isSamePage || differIn(otherLanguage) || isRecurring(b.normalized))) return false;
+  if (!isOtherYear && (isSamePage || mayBeTranslation(a.normalized, b.normalized) || isRecurring(b.normalized)))
+    return false;
   // A short title without authors is as often a paper's nickname.
   if (Number.isNaN(share)) return shared <= 0.2 && a.skeleton.split(' ').length >= (entry.type === undefined ? 4 : 3);
   // Authors change the title of a preprint.

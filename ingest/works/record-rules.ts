@@ -52,7 +52,7 @@ function isPlainlyEqual({ rule, similarity }: Verdict): boolean {
  * ACM registers a paper of some conferences twice, in the proceedings and in the newsletter of the interest group, with
  * the same last number: 10.1145/1294261.1294281 and 10.1145/1323293.1294281.
  */
-function areAcmTwins(a: string | undefined, b: string | undefined): boolean {
+export function areAcmTwins(a: string | undefined, b: string | undefined): boolean {
   const child = (doi = '') => /^10\.1145\/\d+\.(\d+)$/.exec(doi)?.[1];
   return child(a) !== undefined && child(a) === child(b);
 }

@@ -123,7 +123,9 @@ it('replaces a text by the next of its name, and checks it as text or by its id'
   const line = '- Lamport: Paxos Made Simple. 2001\n';
   await stemma.ingest({ name: 'mine.md', text: line });
   expect(stages).toContain('merge');
-  const checked = await stemma.check({ name: 'mine.md', text: line + line }, { only: ['repeated'] });
+  await stemma.check({ name: 'mine.md', text: line + line });
+  expect(await stemma.lists()).toMatchObject([{ entries: 1 }]);
+  const checked = await stemma.check({ name: 'mine.md', text: line + line }, { only: ['repeated'], keep: true });
   expect(checked.findings).toMatchObject([{ kind: 'repeated', line: 2 }]);
   expect(await stemma.lists()).toMatchObject([{ id: checked.list.id, entries: 2 }]);
   expect((await stemma.check(checked.list.id, { only: ['repeated'] })).findings).toEqual(checked.findings);

@@ -90,11 +90,21 @@ function papersOf(text: string): Entry[] {
   return [...entries].flatMap(([, title = '', venue = '', year, authors = '', url = '']): Entry[] => {
     const arxiv = /arxiv\.org\/(?:abs|pdf)\/(\d{4}\.\d{4,5})/.exec(url)?.[1];
     if (arxiv !== undefined && numbers.size === numbers.add(arxiv).size) return [];
+    const doi = /10\.\d{4}\/[^?#]+/.exec(url)?.[0].replace(/\.pdf$/, '');
     const isPreprint = /arxiv/i.test(venue);
     const names = authors.split(/\s*,(?:\s*and)?\s+|\s+and\s+/);
     const where = isPreprint
       ? ({ venue: 'arXiv', type: 'article' } as const)
       : ({ venue, type: 'paper-conference' } as const);
-    return [{ title, year: Number(year), authors: names, ...where, ...(arxiv === undefined ? {} : { arxiv }) }];
+    return [
+      {
+        title,
+        year: Number(year),
+        authors: names,
+        ...where,
+        ...(doi && { doi }),
+        ...(arxiv === undefined ? {} : { arxiv }),
+      },
+    ];
   });
 }

@@ -1,13 +1,14 @@
 /** A list as the checks see it: each entry with what was read in it, the papers that it means, and its place in the text. */
 
 import type { Edit } from '../../../graph/model/finding.ts';
-import type { PaperRecord, ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
+import type { ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
 import type { ReadingList, StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
 import { itemsOfStored } from '../review/stored-items.ts';
+import { type Witness, witnessesOf } from './witnesses.ts';
 
 export interface CheckedEntry {
   readonly entry: StoredEntry;
@@ -31,6 +32,8 @@ export class CheckedList {
   /** In the order of the text. */
   readonly entries: readonly CheckedEntry[];
   readonly #lines: readonly string[];
+  /** Read at once, because a check rolls the library back before it has ended. */
+  readonly #records: ReadonlyMap<string, readonly Witness[]>;
 
   constructor(library: Library, id: string) {
     const { list, entries } = library.lists.find(id)!;
@@ -39,6 +42,7 @@ export class CheckedList {
     this.list = list;
     this.library = library;
     this.#lines = list.text.split(/\r?\n/);
+    this.#records = new Map([...papers.values()].map((paper) => [paper.id, witnessesOf(library, paper)]));
     this.entries = entries.flatMap((entry) => {
       const item = items.get(entry.key);
       if (item === undefined) return [];
@@ -49,9 +53,9 @@ export class CheckedList {
     });
   }
 
-  /** What others than lists say of a paper: a list is no witness for itself. */
-  recordsOf(paper: string): PaperRecord[] {
-    return this.library.papers.recordsOf(paper).filter(({ source }) => source !== listSource);
+  /** @param paper one that an entry means */
+  recordsOf(paper: string): readonly Witness[] {
+    return this.#records.get(paper) ?? [];
   }
 
   /** How the reference lists of papers print it, at most so many. */
@@ -105,6 +109,19 @@ export class CheckedList {
     const head = /@\w+\s*[{(][^,]*,/.exec(lines[0] ?? '')?.[0];
     const hasField = lines.some((text) => new RegExp(`(?:^|[,\\s])${field}\\s*=`, 'i').test(text));
     return head === undefined || hasField ? [] : this.edit(checked, head, `${head} ${field} = {${value}},`);
+  }
+
+  /** Replaces the value of a BibTeX field, which may take several lines; null removes the field. Abbreviations are left alone. */
+  editValue({ entry, item }: CheckedEntry, field: string, latex: string | null): Edit[] {
+    const raw = this.list.format === 'bibtex' ? (item.mentions[0]?.raw ?? '') : '';
+    const braced = String.raw`\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}`;
+    const value = String.raw`${braced}|"(?:[^"{}]|${braced})*"|\d+`;
+    const found = new RegExp(String.raw`(?<=,\s*)(${field}\s*=\s*)(?:${value})(\s*,|(?=\s*[})]))`, 'i').exec(raw);
+    if (found === null) return [];
+    const first = entry.line + raw.slice(0, found.index).split('\n').length - 1;
+    const put = latex === null ? '' : `${found[1]!.replace(/\s*\n\s*/g, ' ')}{${latex}}${found[2]!.trim()}`;
+    const edits = found[0].split(/\r?\n/).map((find, at) => ({ line: first + at, find, put: at === 0 ? put : '' }));
+    return edits.every(({ line, find }) => this.#lines[line - 1]?.split(find).length === 2) ? edits : [];
   }
 
   /** All lines of an entry that has nothing below it go, neither items nor an explanation; of HTML only an item on one line. */

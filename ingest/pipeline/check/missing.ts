@@ -4,38 +4,33 @@ import type { Finding } from '../../../graph/model/finding.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { describePaper } from '../../../graph/model/paper-label.ts';
-import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import type { CheckedList } from './checked-list.ts';
 
 /** So many papers of the list cite it at least, and so large a share of those whose references are known. */
 const leastCiting = 3;
 const leastShare = 0.2;
 const mostShown = 10;
-const mostCitations = 100_000;
 
 /**
  * The most cited first; in a folder of PDFs, mentions add weight.
- * @param misspelt papers that open lines name
+ * @param misspelt papers that entries mean, even if they did not match
  */
-export async function missing(
+export function missing(
   { list, entries, library }: CheckedList,
-  graph: GraphStore,
   misspelt: readonly { readonly title: string }[] = [],
-): Promise<Finding[]> {
+): Finding[] {
   const named = new Set(misspelt.map(({ title }) => fold(title)));
   const listed = new Set(entries.flatMap(({ papers }) => papers.map(({ id }) => id)));
   // What an open line may mean is perhaps on the list already.
   const near = entries.flatMap(({ entry }) => (entry.papers.length === 0 ? entry.evidence.candidates : []));
   const perhapsListed = new Set(near.map(({ id }) => id));
-  const { citations } = await graph.expand([...listed], 'references', { limit: mostCitations });
+  const { citations } = library.papers.connected([...listed]);
   const withReferences = new Set(citations.map(({ citing }) => citing)).size;
   const citing = new Map<string, { count: number; mentions: number }>();
-  const counted = list.format === 'pdfs' ? library.papers.connected([...listed]).citations : [];
-  const mentionsOf = new Map(counted.map((each) => [`${each.citing} ${each.cited}`, each.mentions]));
-  for (const { citing: from, cited } of citations) {
+  for (const { cited, mentions = 1 } of citations) {
     if (listed.has(cited) || perhapsListed.has(cited)) continue;
     const sum = citing.get(cited) ?? { count: 0, mentions: 0 };
-    citing.set(cited, { count: sum.count + 1, mentions: sum.mentions + (mentionsOf.get(`${from} ${cited}`) ?? 1) });
+    citing.set(cited, { count: sum.count + 1, mentions: sum.mentions + (list.format === 'pdfs' ? mentions : 1) });
   }
   // A folder is no curated list: it often spans several topics, so no share is asked of it.
   const threshold = Math.max(leastCiting, list.format === 'pdfs' ? 0 : leastShare * withReferences);
@@ -43,7 +38,7 @@ export async function missing(
   const most = [...citing]
     .filter(([, sum]) => sum.count > 1 && weight(sum) >= threshold)
     .sort((a, b) => weight(b[1]) - weight(a[1]) || (a[0] < b[0] ? -1 : 1));
-  const papers = await graph.papers(most.map(([id]) => id));
+  const papers = library.papers.find(most.map(([id]) => id));
   return most
     .flatMap(([id, { count, mentions }]): Finding[] => {
       const paper = papers.get(id);

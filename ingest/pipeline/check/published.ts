@@ -1,12 +1,12 @@
 /** Lines that name a paper as a preprint, though it has appeared since. */
 
 import type { Finding } from '../../../graph/model/finding.ts';
-import type { PaperRecord } from '../../../graph/model/paper.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { type CheckedList, titleOf } from './checked-list.ts';
+import { preprintServer } from './field-agreement.ts';
+import type { Witness } from './witnesses.ts';
 
 const publishedTypes: ReadonlySet<string> = new Set(['article-journal', 'paper-conference', 'chapter', 'book']);
-const preprintServer = /\b(?:arxiv|corr|preprint|biorxiv|medrxiv|ssrn)\b/i;
 
 export function published(list: CheckedList): Finding[] {
   return list.entries.flatMap((checked): Finding[] => {
@@ -39,7 +39,7 @@ export function published(list: CheckedList): Finding[] {
   });
 }
 
-function isNamedAsPreprint({ identifiers, venue }: PaperMention, records: readonly PaperRecord[]): boolean {
+function isNamedAsPreprint({ identifiers, venue }: PaperMention, records: readonly Witness[]): boolean {
   const isPrinted = venue !== null && !preprintServer.test(venue);
   if (isPrinted) return false;
   if (identifiers.doi === undefined) return identifiers.arxiv !== undefined;
@@ -48,7 +48,7 @@ function isNamedAsPreprint({ identifiers, venue }: PaperMention, records: readon
 }
 
 /** The first that has a DOI of its own and a place where it appeared. */
-function publishedVersion(records: readonly PaperRecord[]): PaperRecord | undefined {
+function publishedVersion(records: readonly Witness[]): Witness | undefined {
   return records
     .filter(({ type, venue, identifiers: { doi } }) => {
       const isPublished = publishedTypes.has(type) && venue !== null && !preprintServer.test(venue);

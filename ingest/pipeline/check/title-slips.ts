@@ -35,7 +35,7 @@ function wordsOf(title: string): string[] {
 }
 
 /** "Decentralised" and "behaviour" are no errors. */
-function americanSpelling(word: string): string {
+export function americanSpelling(word: string): string {
   return word
     .replace(/(?<=\w{3})is(?=(?:e[drs]?|ing|ations?)$)/, 'iz')
     .replace(/(?<=\w{2})our(?=s?$|ed$|ing$|able$)/, 'or')

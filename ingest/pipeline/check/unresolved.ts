@@ -9,13 +9,13 @@ import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { MatchCandidate } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { PartsMissing } from '../online/parts-missing.ts';
-import type { CheckedEntry, CheckedList } from './checked-list.ts';
+import type { CheckedEntry } from './checked-list.ts';
 
 /** From here on a title is worth a look. */
 const near = 0.85;
 
-export function openEntries({ entries }: CheckedList): readonly CheckedEntry[] {
-  return entries.filter(({ entry }) => entry.status === 'ambiguous' || entry.status === 'unresolved');
+export function isOpen({ entry }: CheckedEntry): boolean {
+  return entry.status === 'ambiguous' || entry.status === 'unresolved';
 }
 
 /** Those for which every source gave an answer: what is unknown offline may be known to all others. */
@@ -31,22 +31,48 @@ export function lookedUp(
   });
 }
 
-export function unresolved(entries: readonly CheckedEntry[]): Finding[] {
-  return entries
-    .filter((checked) => !isFoundByLink(checked) && !isPrintedRight(checked))
-    .map(({ entry: { line, text, links, evidence } }) => ({
-      kind: 'unresolved',
-      line,
-      subject: shorten(text),
-      ...(/^https?:\S+$/.test(text)
-        ? { reason: 'it has no title, and no source knows the address', proposal: 'write its title beside the link' }
-        : {
-            reason: `no source knows a paper of this title${nearest(evidence.candidates)}`,
-            proposal: `${links.length === 0 ? 'add its DOI or a link to it' : 'check the title'}, or settle it with \`stemma review\``,
-          }),
-      certainty: 'open',
-      edits: [],
-    }));
+/** Sources seldom have theses, reports, software and web pages. */
+const catalogued: ReadonlySet<string> = new Set(['article-journal', 'paper-conference', 'article', 'chapter', 'book']);
+
+/** @param checked an entry for which every source answered, and none has a record */
+export function unresolved(checked: CheckedEntry): Finding[] {
+  const { line, text, links, evidence } = checked.entry;
+  const [mention] = checked.item.mentions;
+  const record = mention?.record;
+  if (record ? !catalogued.has(record.type) : isFoundByLink(checked) || (isOpen(checked) && isPrintedRight(checked)))
+    return [];
+  const about = {
+    kind: 'unresolved',
+    line,
+    subject: shorten(record?.title ?? text),
+    certainty: 'open',
+    edits: [],
+  } as const;
+  if (!isOpen(checked)) {
+    const asked = [
+      ...(mention?.title ? ['this title by these authors'] : []),
+      ...identifierKeys(mention?.identifiers ?? {}),
+    ];
+    return [
+      {
+        ...about,
+        reason: `not found: no source has ${asked.join(', or ')}`,
+        proposal: 'compare it with the publication',
+      },
+    ];
+  }
+  if (/^https?:\S+$/.test(text))
+    return [
+      {
+        ...about,
+        reason: 'it has no title, and no source knows the address',
+        proposal: 'write its title beside the link',
+      },
+    ];
+  const proposal = `${links.length === 0 ? 'add its DOI or a link to it' : 'check the title'}, or settle it with \`stemma review\``;
+  return [
+    { ...about, reason: `not found: no source knows a paper of this title${nearest(evidence.candidates)}`, proposal },
+  ];
 }
 
 /** Few sources know books, and none knows articles on the web. */

@@ -32,6 +32,8 @@ export interface SearchedItem {
   /** What was found for mentions that stayed open; ids are identifiers. */
   readonly candidates: readonly MatchCandidate[];
   readonly tries: readonly LookUpTry[];
+  /** The records that were turned down: a check looks among them for the paper of a garbled entry. */
+  readonly hits?: readonly SourceRecord[];
 }
 
 /** One round after the other, each with what is still open: what a source will be asked is known when the round begins. */
@@ -72,7 +74,8 @@ export async function searchTitles(
       const tries = [...before.tries, { by: query.by, query: query.title, source: source.name }];
       if (record === undefined) {
         const named = candidates.map((candidate) => withIdentifier(candidate, found));
-        searched.set(item.key, { candidates: [...before.candidates, ...named], tries });
+        const hits = [...(before.hits ?? []), ...found];
+        searched.set(item.key, { candidates: [...before.candidates, ...named], tries, hits });
         through(1);
       } else {
         matched.set(mention, record);

@@ -1,6 +1,8 @@
 /** Mock hosts over a few papers, and a home into which lists are ingested from them. Both end with the test. */
 import { onTestFinished } from 'vitest';
-import { checkList } from '../../../../../ingest/pipeline/check/check-list.ts';
+import { checkGiven, checkList } from '../../../../../ingest/pipeline/check/check-list.ts';
+import { networkTransport } from '../../../../../ingest/sources/http/transport.ts';
+import { openSources } from '../../../../../ingest/sources/registry.ts';
 import { buildCorpus, type Entry } from '../../../../standin/corpus/corpus.ts';
 import { type StandinOptions, startStandin } from '../../../../standin/start-standin.ts';
 import { HurriedClock } from '../../sources/http/hurried-clock.ts';
@@ -36,6 +38,17 @@ export async function mockHosts(entries: readonly Entry[], options: Partial<Stan
     check: async () => {
       const [{ id }] = store.library.lists.all();
       return (await checkList(store, { list: id, sources: [], links: null })).findings;
+    },
+    /** Checks a text as `stemma check` does, storing nothing. */
+    checkText: async (name, text) => {
+      const settings = Object.entries(mock.urls).map(([source, url]) => [source, { url, key: null }]);
+      const { sources, close } = openSources(
+        { home, mailto: null, sources: Object.fromEntries(settings), version: '0.0.0' },
+        { clock, transport: clock.holding(networkTransport()), random: () => 0.5 },
+      );
+      const request = { lists: [{ origin: `/lists/${name}`, name, text }], collections: [], sources };
+      const [{ report }] = await checkGiven(store, request, { sources, links: null }).finally(close);
+      return { ...report, log: mock.log, stored: store.library.size() };
     },
     paper: async (id) => (await store.graph.papers([id])).get(id),
     references: async (id) => (await store.graph.neighbours(id, 'references', { limit: 99 })).items,
