@@ -1,9 +1,9 @@
 /**
  * Bundles the program into `dist`: a command then reads a few files instead of hundreds, and starts in two thirds of the
- * time. Packages stay outside, where npm installs them. `npm run check` checks the types.
+ * time. Packages stay outside, where npm installs them, except those in `inlined`. `npm run check` checks the types.
  * With `--demo`, runs the bundled program to prepare the demo's library instead.
  */
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { crc32 } from 'node:zlib';
 import { build } from 'rolldown';
@@ -22,6 +22,9 @@ const programs = [
   'server/read-papers',
 ];
 
+/** Every command loads these, and they have about a hundred files. Their licences go into `dist`. */
+const inlined = ['zod', 'commander'];
+
 export async function bundle() {
   const { dependencies, devDependencies } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
   // Names of parts change with what is in them, so those of the last build would stay. Vite builds the page, `docs/site` the documentation.
@@ -34,9 +37,12 @@ export async function bundle() {
     platform: 'node',
     transform: { define: { STEMMA_BUILD: String(sourcesHash()) } },
     treeshake: { moduleSideEffects: false },
-    external: Object.keys({ ...dependencies, ...devDependencies }).map((name) => new RegExp(`^${name}(/|$)`)),
-    output: { dir: 'dist', chunkFileNames: 'cli/[name]-[hash].js', sourcemap: true },
+    external: Object.keys({ ...dependencies, ...devDependencies })
+      .filter((name) => !inlined.includes(name))
+      .map((name) => new RegExp(`^${name}(/|$)`)),
+    output: { dir: 'dist', chunkFileNames: 'cli/[name]-[hash].js', sourcemap: true, comments: false },
   });
+  for (const name of inlined) copyFileSync(`${root}node_modules/${name}/LICENSE`, `${root}dist/LICENSE-${name}.txt`);
 }
 
 /** Cache files hold what the code in `graph` computed, and name the build that made them. */
