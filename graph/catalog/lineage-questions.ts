@@ -56,6 +56,7 @@ export const treeQuestion = defineQuestion({
   parameters: {
     ...walk,
     limit: limit(),
+    themedLimit: limit().optional().describe('The limit for a tree that is cut and opens with its themes'),
     open: paperIds.describe('Papers whose branches are shown whole, beyond the limit'),
     passing: z.boolean().describe('Also show papers that cite, or are cited, only in passing'),
   },

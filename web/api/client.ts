@@ -74,6 +74,7 @@ export interface StemmaQuestion {
   readonly from: number | null;
   readonly to: number | null;
   readonly limit: number;
+  readonly themedLimit?: number;
   readonly open: readonly string[];
   readonly passing: boolean;
 }

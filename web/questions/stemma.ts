@@ -163,17 +163,20 @@ export async function loadTree(
   };
 }
 
-/** Whether a tree is themed shows only in its answer. One that was cut by the usual limit is then asked for again. */
+/** Whether a tree is themed shows only in its answer, so the server raises the usual limit for one that is. */
 async function fetchTrees(api: Api, question: StemmaQuestion, abort: AbortSignal) {
-  const fetchWith = (limit: number) =>
-    Promise.all(treesOf({ ...question, limit }).map((tree) => api.stemma(tree, abort)));
-  const answers = await fetchWith(question.limit);
+  const { layout, limit } = question;
+  const larger = treesOf({ ...question, limit: themedPapers })[0]!.limit;
+  const mayGrow = limit === ordinary.limit && layout !== 'dense';
+  const fetchWith = (more: Partial<ApiQuestion>) =>
+    Promise.all(treesOf(question).map((tree) => api.stemma({ ...tree, ...more }, abort)));
+  const answers = await fetchWith(mayGrow ? { themedLimit: larger } : {});
   const papers = answers.flatMap((answer) => answer.papers.map(({ paper }) => paper));
   const themes = answers.flatMap((answer) => answer.themes);
-  const isThemed =
-    question.layout === null ? opensWithThemes(papers, themes) : question.layout === 'themes' && themes.length > 0;
-  const isCut = question.limit === ordinary.limit && answers.some(({ truncated }) => truncated !== null);
-  return { isThemed, answers: isThemed && isCut ? await fetchWith(themedPapers) : answers };
+  const isThemed = layout === null ? opensWithThemes(papers, themes) : layout === 'themes' && themes.length > 0;
+  // Where papers have short names, only the reader's choice makes a tree themed.
+  const isCut = mayGrow && answers.some(({ truncated, query }) => truncated !== null && query.limit < larger);
+  return { isThemed, answers: isThemed && isCut ? await fetchWith({ limit: larger }) : answers };
 }
 
 /** Answers that are narrowed by an author or a list are no family trees. */

@@ -3,6 +3,7 @@
  * toward older), each paper hanging from the one that it most likely comes from, with the reason.
  */
 import type { LineageQuery, StemmaAnswer } from '../../answers/lineage.ts';
+import { haveShortNames } from '../../layout/picture-labels.ts';
 import type { CitationGraph } from '../../lineage/arrays/citation-graph.ts';
 import { familyTree, type TreePaper } from '../../lineage/descent/family-tree.ts';
 import { cutTree, worthOf } from '../../lineage/descent/family-tree-cut.ts';
@@ -29,6 +30,8 @@ export interface StemmaQuery extends LineageQuery {
   readonly open: readonly string[];
   /** Also show papers that cite, or are cited, only in passing. */
   readonly passing?: boolean;
+  /** Replaces the limit if the tree opens with themes, which have room for more papers. */
+  readonly themedLimit?: number | undefined;
 }
 
 const cutRule =
@@ -38,7 +41,7 @@ const cutRule =
 export async function stemmaOf(
   store: GraphStore,
   loaded: LoadedGraph,
-  { open, passing = false, ...query }: StemmaQuery,
+  { open, passing = false, themedLimit = 0, ...query }: StemmaQuery,
   knownSystems: KnownSystems,
 ): Promise<StemmaAnswer> {
   const { graph } = loaded;
@@ -61,12 +64,20 @@ export async function stemmaOf(
   const worth = worthOf(graph, whole, facts.worldwide, relevance);
   const { papers: tree, hidden } = cutTree(graph, whole, query.limit, opened, { listed, landmarks, worth });
   const papers = await NumberedPapers.fetch(store, loaded, [...roots, ...tree.map(({ paper }) => paper)]);
+  const counted = about === null ? considered : narrowed(graph, walk, query, considered, about);
+  const truncated = truncation(tree.length, whole.length, counted);
+  if (
+    themedLimit > query.limit &&
+    truncated !== null &&
+    !haveShortNames(tree.map(({ paper }) => papers.paper(paper)))
+  ) {
+    const larger = await stemmaOf(store, loaded, { ...query, open, passing, limit: themedLimit }, knownSystems);
+    if (larger.themes.length > 0) return larger;
+  }
   const walked = new Map(considered.papers.map((shown) => [shown.paper, shown]));
   const all = papers.all();
   const citations = await store.citationsAmong(all.map(({ id }) => id));
   const reasons = new BranchReasons(loaded, facts, citations, query.direction);
-  const counted = about === null ? considered : narrowed(graph, walk, query, considered, about);
-  const truncated = truncation(tree.length, whole.length, counted);
   return {
     query: { ...query, ids: rootPapers.map(({ id }) => id) },
     roots: roots.map((root) => ({

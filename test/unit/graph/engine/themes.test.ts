@@ -56,6 +56,14 @@ describe('the themes of a tree', () => {
     ]);
   });
 
+  it('raise the limit of a cut tree on request, unless its papers have short names', async () => {
+    const limits = { limit: 20, themedLimit: 30 };
+    expect(await treeOf(themedField(), limits)).toEqual(await treeOf(themedField(), { limit: 30 }));
+    const field = themedField();
+    const named = { ...field, papers: field.papers.map((paper) => ({ ...paper, shortNames: [paper.id] })) };
+    expect((await treeOf(named, limits)).query.limit).toBe(20);
+  });
+
   it('open the text of a tree without short names, and give way to the dense tree on request', async () => {
     const answer = await treeOf();
     const text = namedTexts.tree(answer, {});
