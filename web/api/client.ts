@@ -134,8 +134,22 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
     clusters: async (signal?: Abort) =>
       (await get<{ clusters: readonly Cluster[] }>('/api/clusters', { stubs: true }, signal)).clusters,
     field: (limit: number, signal?: Abort) => get<FieldAnswer>('/api/field', { limit }, signal),
-    stemma: ({ ids, direction, depth, from, to, limit, open, passing, about }: StemmaQuestion, signal?: Abort) => {
-      const parameters = { id: ids, direction, depth, from, to, limit, passing: passing || null, about, open };
+    stemma: (
+      { ids, direction, depth, from, to, limit, themedLimit, open, passing, about }: StemmaQuestion,
+      signal?: Abort,
+    ) => {
+      const parameters = {
+        id: ids,
+        direction,
+        depth,
+        from,
+        to,
+        limit,
+        themedLimit,
+        passing: passing || null,
+        about,
+        open,
+      };
       return get<StemmaAnswer>('/api/stemma', parameters, signal);
     },
     search: (q: string, limit: number, signal?: Abort) => items<Paper>('/api/papers', { q, limit }, signal),

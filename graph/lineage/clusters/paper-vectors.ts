@@ -175,8 +175,13 @@ function nearestPairs(vectors: PaperVectors): Likenesses {
 }
 
 function nearestIn(sums: Float64Array): number[] {
-  const places = Array.from(sums.keys()).filter((at) => sums[at]! > 0);
-  return places.sort((a, b) => sums[b]! - sums[a]! || a - b).slice(0, nearest);
+  const best: number[] = [];
+  for (let at = 0; at < sums.length; at++) {
+    if (sums[at]! <= (best.length < nearest ? 0 : sums[best[nearest - 1]!]!)) continue;
+    best.splice(best.findLastIndex((other) => sums[other]! >= sums[at]!) + 1, 0, at);
+    if (best.length > nearest) best.pop();
+  }
+  return best;
 }
 
 function toRows(links: readonly ReadonlyMap<number, number>[]): Likenesses {

@@ -19,6 +19,8 @@ export interface SubjectOptions {
   /** Higher gives more, smaller subjects; 1 as many as people make. */
   readonly resolution?: number;
   readonly seed?: number;
+  /** See `LeidenOptions`. */
+  readonly rounds?: number;
 }
 
 /** What each kind of likeness counts; chosen on surveys, where more weight on words agrees better with the authors' sections. */
@@ -47,9 +49,9 @@ export function likenessesAmong(graph: CitationGraph, facts: ClusterFacts, paper
   return alikePairs(vectorsOf(graph, facts, papers));
 }
 
-export function divide(pairs: Likenesses, { resolution = 1, seed = 1 }: SubjectOptions = {}): Clustering {
+export function divide(pairs: Likenesses, { resolution = 1, seed = 1, rounds = 10 }: SubjectOptions = {}): Clustering {
   const count = pairs.offsets.length - 1;
-  const found = leidenOnNetwork(toNetwork(pairs), { resolution: usualResolution * resolution, seed });
+  const found = leidenOnNetwork(toNetwork(pairs), { resolution: usualResolution * resolution, seed, rounds });
   const clusterOf = bySize(
     withoutSmall(pairs, found.clusterOf, Math.max(count < fewPapers ? 2 : smallest, smallestPart * count)),
   );
@@ -68,8 +70,6 @@ function vectorsOf(
   const referencesOf = (paper: number) =>
     referenceTargets.subarray(referenceOffsets[paper]!, referenceOffsets[paper + 1]!);
   const citersOf = (paper: number) => citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
-  const wordsOf = (paper: number) =>
-    titles.ofPaper.targets.subarray(titles.ofPaper.offsets[paper]!, titles.ofPaper.offsets[paper + 1]!);
   const vectors = new PaperVectors(papers.length);
   // A paper counts among its own citers and references: so one that cites another is like it.
   vectors.add(shares.citers, {
@@ -90,7 +90,8 @@ function vectorsOf(
   });
   const words = titles.rarities.length;
   const tellWords = (paper: number, weight: number, tell: (word: number, weight: number) => void) => {
-    for (const word of wordsOf(paper)) tell(word, weight);
+    const { offsets, targets } = titles.ofPaper;
+    for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) tell(targets[e]!, weight);
   };
   vectors.add(shares.words, { features: words, of: (at, tell) => tellWords(papers[at]!, 1, tell) });
   vectors.add(shares.wordsAround, {

@@ -1,24 +1,31 @@
 /** Cuts titles and keywords into the runs of words that may name a subject. */
-import { singular, stem, stopWords, topicWords } from '../../model/words.ts';
+import { memoize } from '../../model/memoize.ts';
+import { grammarWords, singular, stem, stopWords, topicWords } from '../../model/words.ts';
 
 export interface Phrase {
   /** In lower case, except for acronyms. */
   readonly spelling: string;
-  /** No content word follows, nor an article as after a verb. */
+  /** Its stems: the same for plural and singular, with and without hyphens and accents. */
+  readonly key: string;
+  /** It ends a noun phrase. */
   readonly isLast: boolean;
   /** The content word that precedes it. */
-  readonly before?: string;
+  readonly before: string | undefined;
 }
 
 const maxWords = 4;
 /** These words may be part of a phrase, but name nothing alone. */
 const vagueWords = new Set(
   `analysis application approximation assessment association change class data design development distance effect equation estimate
-  estimation evidence example existence factor field framework function functional future general high impact implication influence large level
+  estimation evidence example existence factor field framework function functional future general high impact implication influence large level limit
   method model modeling modelling multiple number pattern performance problem process property result role scale science solution
-  space structure support system theorem theory time tool trend type variation volume year`.split(/\s+/),
+  space structure support system theorem theory time tool trend type variation volume year`
+    .split(/\s+/)
+    .map(singular),
 );
-const vagueStems = new Set([...vagueWords].map(stem));
+/** A phrase with one of these endings describes a paper ("compactness result"), or is an adjective. */
+const noNoun =
+  /(?:\b(?:result|methodology|framework|application|implication|technology|paradigm|scheme)s?|[^e]ed|sawn|grown|drawn|driven|borne|(?<!fami|assemb|anoma|supp|po)ly|ous|less|\p{L}{3}[^i][ai]ble)$/u;
 /** A phrase does not cross these words: prepositions, the verbs with which titles report findings, and other languages' grammar. */
 const joiningWords = new Set(
   `across affect affects along among applied around associated assessing based behind beyond comparing despite developing different during
@@ -38,28 +45,29 @@ export function phrasesOf(text: string): Phrase[] {
   );
   return plain.split(/[^\p{L}\p{M}\p{N}\s'’-]+|\s-\s/u).flatMap((clause) => {
     const words = clause.split(/[\s'’]+/).filter((word) => /\p{L}/u.test(word) || /^\d+$/.test(word));
-    const isContent = words.map(isContentWord);
-    const endsPhrase = words.map((_, at) => !isContent[at + 1] && !/^(?:an?|the)$/i.test(words[at + 1] ?? ''));
+    const isContent = words.map((word) => isContentWord(word));
+    const endsPhrase = words.map((_, at) => !isContent[at + 1] && !continues(words[at + 1]?.toLowerCase() ?? ''));
     const phrases: Phrase[] = [];
     for (let from = 0; from < words.length; from++) {
-      const before = isContent[from - 1] ? { before: words[from - 1]!.toLowerCase() } : {};
+      const before = isContent[from - 1] ? words[from - 1]!.toLowerCase() : undefined;
+      let [spelling, key] = ['', ''];
       for (let to = from; isContent[from] && to < Math.min(from + maxWords, words.length); to++) {
-        if (isContent[to])
-          phrases.push({ spelling: words.slice(from, to + 1).join(' '), isLast: endsPhrase[to]!, ...before });
-        else if (words[to] !== 'of') break;
+        const [word, space] = [words[to]!, to === from ? '' : ' '];
+        if (!isContent[to] && word !== 'of') break;
+        spelling += space + word;
+        if (word === 'of') continue;
+        key += space + stemsOf(word);
+        phrases.push({ spelling, key, isLast: endsPhrase[to]!, before });
       }
     }
     return phrases;
   });
 }
 
-/** The stems of a phrase's words: the same for plural and singular, with and without hyphens and accents. */
-export function stemsOf(phrase: string): string[] {
-  return topicWords(phrase).map(stem);
-}
+const stemsOf = memoize((word) => topicWords(word).map(stem).join(' '));
 
-export function isVague(stemmed: string): boolean {
-  return vagueStems.has(stemmed);
+export function isName(phrase: string): boolean {
+  return !noNoun.test(phrase) && !topicWords(phrase).every((word) => vagueWords.has(singular(word)));
 }
 
 function lowerExceptAcronyms(text: string): string {
@@ -67,8 +75,13 @@ function lowerExceptAcronyms(text: string): string {
   return text.replace(/[\p{L}\p{N}]+/gu, (word) => (/.[\p{Lu}\d]/u.test(word) ? word : word.toLowerCase()));
 }
 
-function isContentWord(word: string): boolean {
+/** An article follows a verb, and a word such as "review" an adjective. */
+function continues(next: string): boolean {
+  return /^(?:an?|the)$/.test(next) || (stopWords.has(next) && !grammarWords.has(next));
+}
+
+const isContentWord = memoize((word): boolean => {
   if (vagueWords.has(singular(word))) return true;
   if (/^(?:\p{Lu}{2}|\dD)$/u.test(word)) return !/^I[IV]$/.test(word) && !stopWords.has(word.toLowerCase());
   return word.length > 2 && !stopWords.has(word.toLowerCase()) && !joiningWords.has(word) && !/^\d|-$/.test(word);
-}
+});

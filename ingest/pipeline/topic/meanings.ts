@@ -25,7 +25,12 @@ export function meaningsOf(words: string, hits: readonly Hit[]): TopicMeaning[] 
     { limit: 3 },
   );
   const meanings = groups.map((group, at) => ({
-    topic: narrowed(words, titles, at, phrases[at]!.phrases),
+    topic: narrowed(
+      words,
+      titles,
+      at,
+      phrases[at]!.chosen.map(({ spelling }) => spelling),
+    ),
     papers: group.length,
     example: titles[at]![0]!,
   }));

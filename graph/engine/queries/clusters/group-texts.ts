@@ -1,7 +1,8 @@
 /** Reads the titles and keywords from which groups of papers are named. */
-import { type CitationGraph, citersOf, referencesOf, timesCited } from '../../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, citersOf, referencesOf } from '../../../lineage/arrays/citation-graph.ts';
 import type { PaperText } from '../../../lineage/clusters/phrase-candidates.ts';
 import { keywordsIn } from '../../../model/further-fields.ts';
+import { groupBy } from '../../../model/group-by.ts';
 import type { StoredPaper } from '../../../model/paper.ts';
 import { isOrdinaryWord, isTitleCase } from '../../../names/proper-names.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
@@ -10,57 +11,35 @@ export interface GroupText extends PaperText {
   readonly abstract: string | null;
 }
 
-/** A large group is named from an even sample of this size. */
-const maxTexts = 250;
-/** A group with fewer titles than this borrows those of some papers that cite it. */
-const borrowing = { below: 6, citers: 20, share: 0.6 } as const;
+/** A group in which fewer than half of the papers have a title borrows those of this many papers that cite it. */
+const borrowed = 20;
 /** Of a much-cited work, only the first so many citing papers are looked at. */
 const maxCiters = 500;
-
-export function evenSample(group: readonly number[]): number[] {
-  const step = Math.ceil(group.length / maxTexts);
-  return group.filter((_, at) => at % step === 0);
-}
 
 /** Works known only from references often have no title. The papers that cite them say what they are about. */
 export async function groupTexts(
   store: GraphStore,
   graph: CitationGraph,
-  groups: readonly (readonly number[])[],
-): Promise<GroupText[][]> {
+  group: readonly number[],
+): Promise<GroupText[]> {
   const read = async (papers: readonly number[]): Promise<GroupText[]> => {
     const stored = await store.papers(papers.map((paper) => graph.ids.at(paper)));
     return [...stored.values()].filter(hasTitle).map(toText);
   };
-  const texts: GroupText[][] = [];
-  for (const group of groups) {
-    const sample = evenSample(group);
-    const own = await read(sample);
-    const missing = sample.length - own.length;
-    const borrows = own.length < borrowing.below || missing > own.length;
-    const borrowed = borrows ? await read(typicalCiters(graph, sample, groups)) : [];
-    const weight = Math.max(missing, borrowing.share * own.length) / borrowed.length;
-    texts.push([...own, ...borrowed.map((text) => ({ ...text, weight }))]);
-  }
-  return texts;
+  const own = await read(group);
+  return 2 * own.length > group.length ? own : [...own, ...(await read(typicalCiters(graph, group)))];
 }
 
-/** Returns the papers whose references lie most in this group and least in the others. */
-function typicalCiters(graph: CitationGraph, group: readonly number[], all: readonly (readonly number[])[]): number[] {
-  const counts = new Map<number, number>();
-  for (const paper of group) {
-    // A work that everybody cites says less about those who do.
-    const weight = 1 / Math.log2(4 + timesCited(graph, paper));
-    for (const citing of citersOf(graph, paper).subarray(0, maxCiters)) {
-      counts.set(citing, (counts.get(citing) ?? 0) + weight);
-    }
-  }
-  const grouped = new Set(all.flat());
-  return [...counts]
-    .filter(([citing]) => !grouped.has(citing))
-    .map(([citing, count]) => ({ citing, score: count / Math.sqrt(10 + referencesOf(graph, citing).length) }))
+/** Returns the papers whose references lie most in this group. */
+function typicalCiters(graph: CitationGraph, group: readonly number[]): number[] {
+  const citers = groupBy(
+    group.flatMap((paper) => [...citersOf(graph, paper).subarray(0, maxCiters)]),
+    (citing) => citing,
+  );
+  return [...citers]
+    .map(([citing, { length }]) => ({ citing, score: length / Math.sqrt(referencesOf(graph, citing).length) }))
     .sort((a, b) => b.score - a.score || a.citing - b.citing)
-    .slice(0, borrowing.citers)
+    .slice(0, borrowed)
     .map(({ citing }) => citing);
 }
 

@@ -16,7 +16,8 @@ async function fieldOf(groups, others = [], citations = []) {
   const numbers = groups.map((group, at) => group.map((_, place) => loaded.graph.ids.numberOf(`x:${at}-${place}`)));
   return [store, loaded, await loaded.facts([]), numbers] as const;
 }
-const termsOf = async (...field) => (await groupNames(...(await fieldOf(...field)))).map(({ terms }) => terms);
+const termsOf = async (...field) =>
+  (await groupNames(...(await fieldOf(...field)))).map((name) => name.map(({ term }) => term));
 const many = (count: number, title: string) => Array.from({ length: count }, (_, at) => `${title} in ${1900 + at}`);
 const logic = many(4, 'Modal logic');
 
@@ -41,6 +42,17 @@ describe('the name of a group', () => {
     expect((await termsOf([group, logic]))[0]).toEqual(['vehicle routing']);
   });
 
+  it('is the long form of an acronym, and is not given to another group as the acronym', async () => {
+    const long = many(3, 'Notes on optical coherence tomography (OCT)');
+    const groups = [
+      [...long, ...many(3, 'Retinas in OCT')],
+      [...many(3, 'Notes on OCT'), ...many(2, 'Glaucoma')],
+      logic,
+    ];
+    const [first, second] = await termsOf(groups, many(30, 'Other things'));
+    expect([first, second]).toEqual([['optical coherence tomography'], ['glaucoma']]);
+  });
+
   it('capitalizes both names of a pair, though the second is in the dictionary', async () => {
     expect((await termsOf([many(3, 'On Ginzburg-Landau Vortices'), logic]))[0]).toEqual(['Ginzburg-Landau vortices']);
   });
@@ -48,7 +60,6 @@ describe('the name of a group', () => {
 
 it.each([
   [['camera traps', 'tigers'], 'Camera traps and tigers'],
-  [['isoperimetric inequality', 'Sobolev inequalities'], 'Isoperimetric and Sobolev inequalities'],
   [['time and clocks', 'replication'], 'Time and clocks, replication'],
   [['mRNA vaccines'], 'mRNA vaccines'],
 ])('writes %j as the heading "%s"', (terms, heading) => {

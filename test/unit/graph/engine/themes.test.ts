@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { answerNotes, namedTexts } from '../../../../cli/text/answer-text.ts';
 import { answerOf, ask, openEngine } from '../../../../graph/index.ts';
 import { pictureLabel, pictureTitle } from '../../../../graph/layout/picture-labels.ts';
@@ -24,6 +24,29 @@ describe('the themes of a tree', () => {
     expect((await treeOf()).themes.at(-1).name).toBe('Camera traps');
     const { papers } = await treeOf(themedField(), { limit: 25 });
     expect(papers.filter(({ paper }) => paper.id.startsWith('x:cat'))).toEqual([]);
+  });
+
+  it('take a paper by its title from the group that it cites', async () => {
+    const field = themedField();
+    field.papers.push(storedPaper('x:moved', { title: 'Remarks on traffic congestion', year: 2005 }));
+    field.citations.push(
+      ...['root', 'flow0', 'flow3', 'flow5', 'flow7'].map((cited) => citation('x:moved', `x:${cited}`)),
+    );
+    const { themes } = await treeOf(field);
+    expect(themes.find(({ papers }) => papers.includes('x:moved')).name).toBe('Traffic congestion');
+  });
+
+  it('are found once for a tree, whatever its limit', async () => {
+    const engine = openEngine({ store: await storeWith(themedField()) });
+    const reads = vi.spyOn(engine.store, 'papers');
+    const ask = async (limit) => {
+      reads.mockClear();
+      const { themes } = await engine.stemma({ ids: ['x:root'], direction: 'descendants', limit });
+      return { names: themes.map(({ name }) => name), reads: reads.mock.calls.length };
+    };
+    const [first, second] = [await ask(100), await ask(200)];
+    expect(second.names).toEqual(first.names);
+    expect(second.reads).toBeLessThanOrEqual(first.reads - first.names.length);
   });
 
   it('are absent from a small tree', async () => {

@@ -7,7 +7,7 @@ const named = (groups: readonly (readonly string[])[]) =>
   groupPhrases(
     groups.map((titles) => titles.map((title) => ({ title }))),
     { limit: 3 },
-  ).map(({ phrases }) => phrases);
+  ).map(({ chosen }) => chosen.map(({ spelling }) => spelling));
 const logic = ['Logic', 'Logic', 'Logic'];
 
 describe('groupPhrases', () => {
@@ -34,8 +34,8 @@ describe('groupPhrases', () => {
   it('adds a second phrase only for papers that the first does not cover', () => {
     const three = (title: string) => [title, title, title];
     expect(named([[...three('Virtual synchrony'), ...three('Atomic broadcast')], logic])[0]).toEqual([
-      'atomic broadcast',
       'virtual synchrony',
+      'atomic broadcast',
     ]);
     expect(named([three('Atomic broadcast and virtual synchrony'), logic])[0]).toHaveLength(1);
   });
@@ -48,9 +48,17 @@ describe('groupPhrases', () => {
     expect(named([titles, logic])[0]).toEqual(['world trade center responders']);
   });
 
+  it('gives no two groups nearly the same name', () => {
+    const groups = [
+      ['Genome editing', 'Genome editing', 'Genome editing'],
+      ['Gene editing in crops', 'Gene editing for crops', 'Soil'],
+    ];
+    expect(named([...groups, logic]).slice(0, 2)).toEqual([['genome editing'], ['crops']]);
+  });
+
   it('uses keywords where the titles share nothing', () => {
     const group = ['Tigers of India', 'Counting jaguars'].map((title) => ({ title, keywords: ['Camera traps'] }));
-    expect(groupPhrases([group, [{ title: 'Logic' }]], { limit: 1 })[0].phrases).toEqual(['camera traps']);
+    expect(groupPhrases([group, [{ title: 'Logic' }]], { limit: 1 })[0].chosen[0].spelling).toBe('camera traps');
   });
 
   it('gives no phrase to a group without texts', () => {
