@@ -88,8 +88,9 @@ async function findAmong(entries: readonly PaperMention[], papers: readonly Stor
   const { works } = mergeForms(toForms({ records, references: [] }));
   const found = new Map<string, string>();
   for (const { forms } of works) {
-    const entry = forms.find(({ record }) => record!.source === 'file')?.record;
-    if (entry !== undefined) for (const { key } of forms) found.set(key, entry.citationKey ?? '');
+    const keys = forms.flatMap(({ record }) => (record!.source === 'file' ? (record!.citationKey ?? '') : []));
+    for (const { key, record } of keys.length === 0 ? [] : forms)
+      found.set(key, keys.find((own) => own === record!.citationKey) ?? keys[0]!);
   }
   const named = entries.flatMap(({ identifiers, citationKey = '' }) =>
     identifierKeys(identifiers).map((id) => ({ id, citationKey })),

@@ -103,3 +103,12 @@ it('a leading ~ is the home folder, also where the shell leaves it, and check wr
   await run('export --all --output=~/all.bib');
   expect(readFileSync(join(home, 'all.bib'), 'utf8')).toContain('Fog Signals');
 });
+
+it('the export of a .bbl keeps the key of a reference without a title', async () => {
+  const { stemma } = await homeWith();
+  await stemma('ingest exports/paper.bbl --no-bundled-lookup');
+  expect((await stemma('export --list paper')).stdout.match(/(?<=^@\w+\{)[^,]+/gm).sort()).toEqual([
+    'Aalto19',
+    'Lund11',
+  ]);
+});

@@ -102,7 +102,7 @@ function recordOf(
   { title, authors, raw, hasMoreAuthors, year, venue, urls, details, citationKey, references = [] }: BibliographicEntry,
   identifiers: Identifiers,
 ): Pick<PaperMention, 'certainty' | 'print' | 'record' | 'raw' | 'citationKey' | 'references'> {
-  if (details === undefined || title === '') return {};
+  if (details === undefined || title === '') return citationKey === undefined ? {} : { citationKey };
   const [firstCited] = references;
   const names = authors.map((name, at) => ({
     name,

@@ -53,6 +53,7 @@ function asTextLine(text: string, known: BibliographicEntry): BibliographicEntry
     identifiers: { ...read.identifiers, ...known.identifiers },
     urls: [...new Set([...known.urls, ...read.urls])],
     prose: known.prose,
+    ...(known.citationKey && { citationKey: known.citationKey }),
     ...(known.collections && { collections: known.collections }),
   };
 }
