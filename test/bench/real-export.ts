@@ -6,10 +6,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeCost } from './command-cost.ts';
-
-/** Answers each message with the CPU time of the process, in seconds. */
-const tellsCpu = `data:text/javascript,process.on('message', () => {
-  const { user, system } = process.cpuUsage(); process.send((user + system) / 1e6); }); process.channel.unref();`;
+import { cpuOf, repeatedWork, tellsCpu } from './repeated-work.ts';
 
 const metaknowledge = `import sys, time, metaknowledge
 metaknowledge.VERBOSE_MODE = False
@@ -43,6 +40,10 @@ export async function measureExport(given: readonly string[], folder: string, ba
     await row(`ingest of ${part.length} of ${files.length} files`, ingest, peerCost(part));
   }
   await row('first topics', async (checkout) => (await run(checkout, 'topics')).cost);
+  const repeated: Record<string, number>[] = [];
+  for (const checkout of checkouts) repeated.push(await repeatedWork(checkout, homeOf(checkout)));
+  for (const name of Object.keys(repeated[0]!))
+    await row(name, async (checkout) => `${repeated[checkouts.indexOf(checkout)]![name]!.toFixed(2)} s CPU`);
   const added = join(folder, 'one-record.txt');
   await writeFile(added, recordCiting(await readFile(files[0]!, 'utf8')));
   await row('one more record', async (checkout) => (await run(checkout, 'ingest', added)).cost);
@@ -78,10 +79,7 @@ async function decisionCost(checkout: string, home: string): Promise<string> {
     stdio: ['ignore', 'pipe', 'ignore', 'ipc'],
   });
   const ended = once(server, 'close');
-  const cpu = async () => {
-    server.send('cpu');
-    return (await once(server, 'message'))[0] as number;
-  };
+  const cpu = () => cpuOf(server);
   let decisionsFile: string | undefined;
   try {
     const [said] = (await once(createInterface({ input: server.stdout! }), 'line')) as [string];
