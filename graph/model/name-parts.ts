@@ -17,7 +17,6 @@ export interface CslName {
 /** Behind the last name: more people, who are not named. pandoc writes and reads the same. */
 export const others: CslName = { literal: 'others' };
 
-const initialsAndSurname = /^(?:[A-Z]\. ){1,4}[A-Z][a-z]{3,}$/;
 const initialsLast = /^([^,.]{1,60}\p{Ll}) ((?:\p{Lu}\.?[ -]?){1,3})$/u;
 /** Suffixes, and family names in capitals: "Wei LI". */
 const noInitials = /^(?:II|III|IV|[LQ]I|[DFGHLSWXY]U|YE|NG|[A-Z][AEIOU][AEIOUNM]|ZHU|CHO|SHI)$/;
@@ -61,7 +60,6 @@ export function surname(author: Author | string): string {
  * its results. To show a name, use `surname`.
  */
 export function releasedSurname(name: string): string {
-  if (initialsAndSurname.test(name)) return name.slice(name.lastIndexOf(' ') + 1);
   const plain = name.replace(/\([^)]*\)|\b\d{4}\b|,? et\.? al\.?$/g, ' ').trim();
   if (
     plain.length <= 26 &&
@@ -76,11 +74,6 @@ export function releasedSurname(name: string): string {
     .slice(1, -1)
     .findIndex((word) => /^(?:v[ao]n|de[rnl]?|d[iau]|dal|della|l[ae]|dos|el)$/i.test(word));
   return words.slice(particle < 0 ? -1 : particle + 1).join(' ');
-}
-
-/** A shortcut for name parsers: the surname of a name such as "A. B. Berg", as most in a database's references are. */
-export function plainSurname(name: string): string | undefined {
-  return initialsAndSurname.test(name) ? name.slice(name.lastIndexOf(' ') + 1) : undefined;
 }
 
 function toCslName({ name, family, isOrganization }: Author): CslName | null {
@@ -126,9 +119,6 @@ export function hasUnnamed(authors: readonly Author[]): boolean {
 
 /** Like `parseName`, and reads the forms of databases too: "Berg A.B.", "Okoro BA", "J. Gray et al.", "Wei Wang 0001". */
 export function guessName(printed: string): CslName | null {
-  const family = plainSurname(printed);
-  if (family !== undefined && !namesBody(family) && !family.startsWith('Collab'))
-    return { family, given: printed.slice(0, -family.length - 1) };
   const parts = guessed(printed);
   return parts && { ...parts };
 }

@@ -6,7 +6,6 @@
 import { distance } from 'fastest-levenshtein';
 import { foldLetters } from '../../graph/model/folding.ts';
 import { memoize } from '../../graph/model/memoize.ts';
-import { plainSurname } from '../../graph/model/name-parts.ts';
 import { withoutMarkup } from '../titles.ts';
 
 /** Surnames of an author list, folded, in its order, without repeats. */
@@ -47,11 +46,7 @@ export function toSurnames(names: readonly string[]): SurnameList {
  * The folded surname in "Leslie Lamport", "L. Lamport", "Lamport, L." or "Robbert van Renesse" (`renesse`: particles are
  * written too variously to compare). A trailing number of dblp's homonyms and Jr./III are dropped.
  */
-export function toSurname(name: string): string {
-  return plainSurname(name)?.toLowerCase() ?? anySurname(name);
-}
-
-const anySurname = memoize((name): string => {
+export const toSurname = memoize((name): string => {
   const folded = foldLetters(withoutMarkup(name)).replace(/\s+\d{4}$/, '');
   // "Lamport, Leslie" and "Guy L. Steele, Jr.": in both the surname stands before the comma.
   const words = (folded.split(',', 1)[0] ?? '')

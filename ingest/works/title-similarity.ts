@@ -35,16 +35,7 @@ export function titleSimilarity(a: SpelledTitle, b: SpelledTitle, floor = 0): nu
 }
 
 export function sortWords(text: string): string {
-  const words = text.split(' ');
-  if (words.length > 30) return words.sort().join(' ');
-  // For so few, an insertion sort takes a third of the time.
-  for (let next = 1; next < words.length; next++) {
-    const word = words[next]!;
-    let at = next;
-    for (; at > 0 && words[at - 1]! > word; at--) words[at] = words[at - 1]!;
-    words[at] = word;
-  }
-  return words.join(' ');
+  return text.split(' ').sort().join(' ');
 }
 
 /**

@@ -7,12 +7,11 @@
 export function hashKey(text: string, prefix = ''): number {
   let a = 0xdeadbeef | 0;
   let b = 0x41c6ce57;
-  for (let part = prefix, parts = 0; parts < 2; part = text, parts++) {
-    for (let at = 0; at < part.length; at++) {
-      const code = part.charCodeAt(at);
-      a = Math.imul(a ^ code, 2654435761);
-      b = Math.imul(b ^ code, 1597334677);
-    }
+  const key = prefix + text;
+  for (let at = 0; at < key.length; at++) {
+    const code = key.charCodeAt(at);
+    a = Math.imul(a ^ code, 2654435761);
+    b = Math.imul(b ^ code, 1597334677);
   }
   a = Math.imul(a ^ (a >>> 16), 2246822507) ^ Math.imul(b ^ (b >>> 13), 3266489909);
   b = Math.imul(b ^ (b >>> 16), 2246822507) ^ Math.imul(a ^ (a >>> 13), 3266489909);

@@ -12,8 +12,6 @@ const withComma = /^[^,]{1,60}, [^,]{1,30}, (?:Jr\.?, )?\d{4}, (?:[^a-z,]+(?:,|$
 const inBrackets = /\[([^[\]]*[^\P{L}\p{Script=Latin}][^[\]]*)\]/gu;
 const numberPart =
   /^(?:V[A-Z]{0,4}-?\d\S*|V[IVXLC]+|(?:[Pp]|ARTN |UNSP )[A-Za-z]{0,4}\d\S*|[Pp][IVXLivxl]+|Patent No.*)$/;
-/** A DOI with nothing to cut off or decode, and neither ACM's number nor arXiv's. */
-const plainDoi = /^10\.(?!5555\/|48550\/)\d{4,9}\/[\w.:;/-]*\w$/;
 const organization = / (?:bank|office|commission|fund|nations|union|service|survey|international|administration)\b/i;
 const initials = /^(?:\p{Lu}\.?[ -]?){1,3}$/u;
 
@@ -62,7 +60,6 @@ function inOneScript(_: string, both: string): string {
 
 /** The first DOI or arXiv id of a text. */
 export function identifierIn(text: string): Identifiers {
-  if (plainDoi.test(text)) return { doi: text.toLowerCase() };
   const [, scheme, value] = /^(doi|arxiv):(.+)$/.exec(text && (parseIdentifier(text) ?? '')) ?? [];
   return scheme === undefined ? {} : { [scheme]: value };
 }

@@ -1,13 +1,6 @@
 /** Names as databases and spreadsheets write them: "Berg AB", "BERG, AB", "Berg, Anna (5652)", several in one cell. */
 
-import {
-  type CslName,
-  guessName,
-  isUnnamed,
-  namesBody,
-  others,
-  withoutOthers,
-} from '../../../graph/model/name-parts.ts';
+import { type CslName, guessName, isUnnamed, others, withoutOthers } from '../../../graph/model/name-parts.ts';
 import { isGiven } from '../citation/name-forms.ts';
 
 const initials = String.raw`(?:\p{Lu}\.?[ -]{0,2}){1,5}`;
@@ -102,7 +95,8 @@ export function readPerson(written: string): CslName | null {
   // EndNote marks an organization with a comma behind it, Web of Science with a star before it.
   if (/^\*|,$/.test(written) || written.length > maxNameLength) return { literal: written.replace(/^\*|,$/, '') };
   const [, family, comma, letters, junior] = initialsLast.exec(withoutOthers(written)) ?? [];
-  if (family === undefined || suffix.test(letters!) || (comma === ' ' && isLiteral(written))) return guessName(written);
+  if (family === undefined || suffix.test(letters!) || (comma === ' ' && guessName(written)?.literal !== undefined))
+    return guessName(written);
   // Tables in capitals have short given names too: "LUND, ERIK".
   if (comma !== ' ' && !/\p{Ll}/u.test(written) && isShortName(letters!))
     return { family: withoutCapitals(family), given: withoutCapitals(letters!) };
@@ -116,12 +110,6 @@ function isShortName(letters: string): boolean {
     /^\p{Lu}{3,4}$/u.test(letters) &&
     (isGiven(letters) || isSyllable || (letters.length === 4 && /[AEIOUY]/.test(letters)))
   );
-}
-
-/** Whether the name is an organization's. Skips the full parser for the usual form, "Berg AB". */
-function isLiteral(name: string): boolean {
-  const isPlain = /^(?!Collab)[A-Z][a-z]{3,} [A-Z]{1,3}$/.test(name) && !namesBody(name);
-  return !isPlain && guessName(name)?.literal !== undefined;
 }
 
 /** "GARCIA-MOLINA" as "Garcia-Molina": older records are all capitals. */
