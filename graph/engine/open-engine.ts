@@ -63,7 +63,7 @@ export function openEngine({
     });
     const onWhole: OnWholeGraph = (answer) =>
       holder.consistently({ whole: 'A topic is found by the words of all titles.' }, answer, signal);
-    const index = (await holder.isHeld()) ? titleIndex(onWhole) : fullTextIndex(store);
+    const index = (await holder.isHeld()) ? titleIndex(onWhole, library) : fullTextIndex(store);
     return new GraphNames(store, named, index, await knownConcepts());
   };
   const clusters = clusterTurns(store, cache, clusterElsewhere, () => holder.save());

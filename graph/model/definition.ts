@@ -1,17 +1,21 @@
 /** Finds the sentence that says what a term means. */
 import { wholeSentences } from './summary.ts';
 
-const article = '(?:an?|the|one of)';
+/** A definition names a kind of thing, then says what sets this one apart: "a bone disease characterized by …". */
+const kind = `(?:[\\w'-]+,? ){1,6}?(?<!, )(?:that|(?:in |by )?which|where(?:by)?|(?:characteri[sz]ed|caused) by|based on|(?:used|aiming|designed) (?:to|for)|for \\w+ing) `;
 /** What follows the term, best first. */
 const definers = [
-  `(?:(?:is|are|can be) (?:\\w+ly )?defined as|refers? to|(?:is|are) (?:\\w+ly )?${article}) `,
+  `(?:(?:is|are|can be) (?:\\w+ly )?defined as |refers? to |(?:is|are) (?:an?|the) ${kind})`,
   // A plural has no article: "TALENs are proteins that …".
-  'are (?:[\\w-]+,? ){0,4}\\w+s (?:that|which|for|of|in which) ',
-  '(?:provides?|represents?|constitutes?|denotes?|consists? of|comprises?|encodes?|functions? as|serves? as) ',
+  `are (?=[\\w ,-]*s )${kind}`,
+  '(?:(?:denotes?|consists? of|comprises?) |(?:is|are) (?:the \\w+|a (?:way|process|feature)) (?:of|to) )',
 ];
-/** Such a sentence praises the term, or reports a result. */
-const undefining =
-  /\b(?:we|our|this (?:study|paper|work)|(?:is|are) (?:an?|the) (?:most|first|best|major|leading|key))\b/i;
+/** Such a sentence praises the term, reports a result, or says why it matters. */
+const undefining = [
+  /\b(?:we|our|but|though|this (?:study|paper|work)|(?:that|which) ha(?:s|ve)|the (?:first|best|most))\b/i,
+  /\b(?:is|are) (?:an?|the) (?:\w+ly )?(?:major|leading|key|common|popular|advanced|emerging|promising|effective|vital|well-known|used)\b/i,
+  /\b(?:concern|threat|challenge|problem|burden|issue|topic|component|area|parameter)s? (?:that|which|for)\b/i,
+];
 
 /**
  * Returns the sentence that defines the term best, with its rank: 0 is a plain definition, higher ones say less. The term must be
@@ -28,13 +32,15 @@ export function findDefinition(text: string, term: string): { sentence: string; 
     `${subject}${definers[0]}`,
     `${subject}${definers[1]}`,
     `\\b(?:present|introduce|propose|describe)d? (?:the )?${name}(?: \\([^()]{1,60}\\))?(?:[,:]| ?[-–—]) ?an? `,
-    `\\b(?:called|termed|named|known as|we call) (?:the )?["“]?${name}(?![\\wÀ-ž])`,
+    `\\b(?:called|termed|named|known as|we call) (?:the )?["“]?${name}["”]?(?=[,.;:]| \\(| (?:that|which) )`,
     `${subject}${definers[2]}`,
   ].map((pattern) => new RegExp(pattern, 'i'));
   const sentences = wholeSentences(text).filter((each) => each.toLowerCase().includes(words[0].toLowerCase()));
   for (const [rank, pattern] of patterns.entries()) {
     const isIntroduction = rank === 2 || rank === 3;
-    const sentence = sentences.find((each) => pattern.test(each) && (isIntroduction || !undefining.test(each)));
+    const sentence = sentences.find(
+      (each) => pattern.test(each) && (isIntroduction || !undefining.some((words) => words.test(each))),
+    );
     if (sentence !== undefined) return { sentence, rank };
   }
   return undefined;

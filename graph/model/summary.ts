@@ -41,7 +41,9 @@ export function modelNote(papers: readonly ReturnType<typeof summaryOf>[]): stri
 }
 
 const maxAbstractLength = 4_000;
-const sentenceEnd = /(?<=[.!?])(?<!\b(?:al|e\.g|i\.e|vs|cf|Fig|spp?|[A-Z])\.)\s+(?=[\p{Lu}"“])/u;
+/** Databases drop the space before a heading: "… care.Relevance statement". */
+const sentenceEnd =
+  /(?<=[.!?])(?<!\b(?:al|e\.g|i\.e|vs|cf|Fig|spp?|[A-Z])\.)(?:\s+(?=[\p{Lu}"“])|(?<=\p{Ll}{3}\.)(?=\p{Lu}\p{Ll}{2}))/u;
 const heading =
   /^(?:abstract|summary|background|objectives?|aims?|purpose|motivation|methods?|results?|findings|conclusions?)\b[:.]?\s+/i;
 /** Publishers' pages put these where the abstract should be. */

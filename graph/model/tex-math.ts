@@ -45,3 +45,43 @@ function isFormula(text: string, next: string): boolean {
   if (/\\[a-zA-Z]{2}|[_^][\w{*+-]/.test(text)) return true;
   return /^(?! )[\w()+\-*/=<>,.|' ]+(?<! )$/.test(text) && !/[a-z]{4}/.test(text) && !/\d/.test(next);
 }
+
+/** With those of packages, and those that Crossref writes for the brackets of HTML tags. */
+export const symbols: ReadonlyMap<string, string> = new Map([
+  ...mathSymbols,
+  ...Object.entries({ leqslant: '≤', geqslant: '≥', less: '<', greater: '>', lt: '<', gt: '>' }),
+  ...Object.entries({ slash: '/', ldots: '…', dots: '…', lbrace: '{', rbrace: '}', backslash: '\\' }),
+]);
+
+const font =
+  /\\(?:text(?:rm|it|bf|sf|tt)?|[mh]box|math(?:rm|bf|it|sf|tt)|operatorname|ensuremath|rm|bf|it)(?![a-zA-Z])\s*/g;
+
+/** Replaces the commands and scripts of a formula that Unicode has. */
+export function withSymbols(tex: string): string {
+  return tex
+    .replace(font, '')
+    .replace(/\\[,;: ]|~/g, ' ')
+    .replace(
+      /\\(?:up(?!silon|arrow))?([a-zA-Z]+)/g,
+      (all, name) => symbols.get(name) ?? (mathFunctions.has(name) ? ` ${name}` : all),
+    )
+    .replace(/\^(?:\{([∘′*])\}|([∘′*]))/g, (_, braced, bare) => (braced ?? bare).replace('∘', '°'))
+    .replace(/([_^]) ?(?:\{+([^{}]*)\}|(.))/g, (all, kind, braced, bare) => toScript(kind, braced ?? bare) ?? all)
+    .replace(/\\(?=[%&#])/g, '');
+}
+
+/** A text with its formulas as near as plain text can show them: "W^(1,p)". For display only. */
+export function withPlainFormulas(text: string): string {
+  const plain = (tex: string): string =>
+    withSymbols(
+      tex
+        .replace(/\\(?:math)?(?:cal|scr|bb|frak|sf)\b\s*|\\Bbb\b\s*/g, '')
+        .replace(/\\s([pb])\b\s*/g, (_, kind) => (kind === 'p' ? '^' : '_')),
+    )
+      .replace(/([_^])\{([^{}]{2,})\}/g, '$1($2)')
+      .replace(/[\\{}]| (?=[()])/g, '')
+      .trim();
+  return splitFormulas(text)
+    .map((part, at) => (at % 2 === 1 ? plain(part) : part))
+    .join('');
+}

@@ -14,7 +14,9 @@ const leastWords = 3;
 export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | null {
   const title = fold(paper.title);
   const titles = paper.title.endsWith(')') ? [title, fold(paper.title.replace(/\s*\([^()]*\)$/, ''))] : [title];
-  if (titles.some((one) => withoutArticle(one) === withoutArticle(folded))) return 'title';
+  // A reference that has only author and year is not called so more than the author's other works of that year.
+  const isTitle = paper.titleStatus !== 'missing' || paper.title.includes(',');
+  if (isTitle && titles.some((one) => withoutArticle(one) === withoutArticle(folded))) return 'title';
   const words = contentWords(folded);
   const surnames = paper.authors.flatMap((author) => fold(surname(author)).split(' '));
   const people = words.filter((word) => surnames.includes(word));

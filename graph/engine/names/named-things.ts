@@ -151,10 +151,13 @@ export class NamedThings {
     return [{ kind: 'topic', name, total, weight, papers: papers.map((paper) => this.#papers.ids.at(paper)) }];
   }
 
-  /** The one topic whose name is the text, "and", and something else. */
+  /** The one topic of the demo whose name is the text, "and", and something else. A classifier's names join unlike things. */
   topicWithHalf(text: string): string | undefined {
     const [name, another] = findFirstHalf(this.#papers.topics, text);
-    return name === undefined || another !== undefined ? undefined : writtenName(this.#papers.topics, name);
+    const { topics, notes } = this.#papers;
+    const isOwn =
+      name !== undefined && another === undefined && papersOfName(topics, name).some((paper) => notes.has(paper));
+    return isOwn ? writtenName(topics, name) : undefined;
   }
 
   /** Candidates for what some misspelt words mean: names of as many words, folded. */

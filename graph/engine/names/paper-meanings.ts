@@ -2,18 +2,21 @@
 import type { Subject } from '../../answers/study.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
-import { releasedSurname, surname } from '../../model/name-parts.ts';
-import { plainNamesOf } from '../../model/paper-label.ts';
+import { plainNamesOf, readableTitle } from '../../model/paper-label.ts';
 import type { Meaning } from '../../questions/names.ts';
 import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
+import { type Lookups, untitledTwin, worksOfYear } from './better-known.ts';
 import { contentWords, looksLikeTitle } from './match-paper.ts';
 import { type NamedThing, type NamedThings, nameWeights } from './named-things.ts';
 import { type PaperMeant, papersTitled } from './papers-meant.ts';
 import type { TitleIndex } from './title-index.ts';
 import { mayBeTopic, topicLeadOverTitle } from './title-or-topic.ts';
+import { isFarMore } from './unique-labels.ts';
 
 const searched = 60;
 const mostWords = 40;
+/** Taken from the weight of a meaning that is named and not chosen. */
+const lessLikely = 0.5;
 /** A database keeps at least so many letters of most words that it shortens. */
 const keptLetters = 3;
 
@@ -21,24 +24,34 @@ export class PaperMeanings {
   readonly #store: GraphStore;
   readonly #things: NamedThings;
   readonly #index: TitleIndex;
+  readonly #lookups: Lookups;
   readonly #found = new Map<string, Promise<readonly CountedPaper[]>>();
 
   constructor(store: GraphStore, things: NamedThings, index: TitleIndex) {
     this.#store = store;
     this.#things = things;
     this.#index = index;
+    this.#lookups = { store, index, papersWith: (words) => this.withWords(words) };
   }
 
   async meaning(paper: CountedPaper, weight: number, isExact = true): Promise<Meaning> {
     return { subject: await this.subject(paper), isExact, weight, year: paper.year };
   }
 
-  toMeanings(papers: readonly PaperMeant[]): Promise<Meaning[]> {
-    return Promise.all(papers.map(({ paper, weight, isExact }) => this.meaning(paper, weight, isExact)));
+  /** The better known twin of the first paper comes before all of them. */
+  async toMeanings(papers: readonly PaperMeant[]): Promise<Meaning[]> {
+    const [first] = papers;
+    const twin = first && (await untitledTwin(first.paper, this.#lookups));
+    const others = papers.flatMap((each) =>
+      each.paper.id === twin?.id ? [] : { ...each, weight: each.weight - lessLikely },
+    );
+    const meant = twin === undefined ? papers : [{ ...first!, paper: twin }, ...others];
+    return Promise.all(meant.map(({ paper, weight, isExact }) => this.meaning(paper, weight, isExact)));
   }
 
   async subject(paper: CountedPaper): Promise<Subject> {
-    const text = this.#shortNameOf(paper) ?? (await this.#titleOf(paper)) ?? (await this.#bylineOf(paper)) ?? paper.id;
+    const text =
+      this.#shortNameOf(paper) ?? (await this.#titleOf(paper)) ?? (await this.#index.label(paper)) ?? paper.id;
     return { text, kind: 'paper', papers: [paper.id] };
   }
 
@@ -51,7 +64,19 @@ export class PaperMeanings {
     return paper === undefined ? [] : [await this.meaning(paper, nameWeights.identifier)];
   }
 
+  /** "Lee 2011" means the far most cited work of that year, also in another edition; its namesakes follow. */
   async byLabel(text: string): Promise<Meaning[]> {
+    const [, name, year] = /^(.+) (\d{4})$/.exec(fold(text)) ?? [];
+    const [first, ...others] = name === undefined ? [] : await worksOfYear(name, Number(year), this.#lookups);
+    const isEdition = first !== undefined && first.year !== Number(year);
+    if (first && (isEdition || (others[0] && isFarMore(first.counts.citations, others[0].counts.citations)))) {
+      const named = others
+        .filter(({ status, counts }) => isEdition || status === 'full' || counts.citations > 1)
+        .slice(0, 2);
+      return Promise.all(
+        [first, ...named].map((paper) => this.meaning(paper, nameWeights.title - (paper === first ? 0 : lessLikely))),
+      );
+    }
     const found = await this.#index.labelled(text);
     if (found === undefined) return [];
     const paper = (await this.#store.papers([found.id])).get(found.id);
@@ -107,7 +132,9 @@ export class PaperMeanings {
   }
 
   /** Its title, if no other paper is as likely to be meant by it. */
-  async #titleOf({ id, title }: CountedPaper): Promise<string | undefined> {
+  async #titleOf(paper: CountedPaper): Promise<string | undefined> {
+    const { id, title } = paper;
+    if (title !== readableTitle(paper) || (await untitledTwin(paper, this.#lookups)) !== undefined) return undefined;
     const things = this.#things.called(title);
     const isOwnKeyword = isKeyword(things) && looksLikeTitle(title);
     if (things.length > 0 && !isOwnKeyword) return undefined;
@@ -120,18 +147,6 @@ export class PaperMeanings {
     const [first, second] = titled;
     if (first?.paper.id !== id || first.weight === second?.weight) return undefined;
     return isOwnKeyword || (await this.topicLead(title, titled)) !== undefined ? `${title} (paper)` : title;
-  }
-
-  /** "Lee 2011", with a letter if there are several. */
-  async #bylineOf({ id, authors: [author], year }: CountedPaper): Promise<string | undefined> {
-    if (author === undefined || year === null) return undefined;
-    const names = new Set([surname(author), releasedSurname(author.name)]);
-    for (const byline of [...names].flatMap((name) =>
-      ['', 'a', 'b', 'c'].map((letter) => `${name} ${year}${letter}`),
-    )) {
-      if ((await this.#index.labelled(byline))?.id === id) return byline;
-    }
-    return undefined;
   }
 }
 

@@ -4,6 +4,7 @@ import { surname } from '../../model/name-parts.ts';
 import type { CountedPaper } from '../../store/graph-store.ts';
 import { isMainTitle, matchPaper } from './match-paper.ts';
 import { nameWeights } from './named-things.ts';
+import { isFarMore } from './unique-labels.ts';
 
 export const mostMeanings = 6;
 /** Of two papers that fit a text as well, the more cited one is meant if it is cited so many times as often. */
@@ -26,11 +27,13 @@ export function papersTitled(
   const titled = mostCitedFirst(
     papers.filter((paper) => isWhole(paper) || isMainTitle(text, paper) || begun.includes(paper)),
   );
-  // A stub that is cited less than a record, or has its author, is mostly a misprinted reference to it.
+  // A stub that is cited less than a record, or has its author, is mostly a misprinted reference to it. A far more
+  // cited one is the version that people know, unless the record has a name.
   const record = titled.find(({ status }) => status === 'full');
   const isOwnWork = (paper: CountedPaper): boolean =>
     record === undefined ||
     paper.status === 'full' ||
+    (record.shortNames.length === 0 && isFarMore(paper.counts.citations, record.counts.citations)) ||
     (paper.counts.citations > record.counts.citations && firstSurname(paper) !== firstSurname(record));
   const namesakes = titled.filter(isOwnWork);
   const weightOf = (paper: CountedPaper): number =>
@@ -58,7 +61,7 @@ export function ranked(papers: readonly CountedPaper[], weight: number, isExact:
   }));
 }
 
-function firstSurname({ authors }: CountedPaper): string {
+export function firstSurname({ authors }: CountedPaper): string {
   return fold(surname(authors[0] ?? ''));
 }
 

@@ -1,12 +1,17 @@
 /** What the words of all titles tell, where they are held: it spares most questions to the store's full text. */
 import type { Subject } from '../../answers/study.ts';
+import { isStub } from '../../lineage/arrays/citation-graph.ts';
 import { knownWords, papersWithWords } from '../../lineage/facts/title-words.ts';
 import { standingFor } from '../../lineage/study/topic-choice.ts';
+import { matchWords } from '../../lineage/topics/match-words.ts';
 import type { TopicFit } from '../../lineage/topics/topic-fit.ts';
 import { searchWords } from '../../model/folding.ts';
-import type { GraphStore } from '../../store/graph-store.ts';
+import { labelOf } from '../../model/paper-label.ts';
+import type { CountedPaper, GraphStore } from '../../store/graph-store.ts';
+import type { LibraryView } from '../library-view.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
-import { labelIndex } from '../papers/with-labels.ts';
+import { toPaper } from '../papers/to-paper.ts';
+import { labelIndex, withLabels } from '../papers/with-labels.ts';
 import { titlesWith } from './match-paper.ts';
 import { topicOfWords } from './topic-papers.ts';
 import { findLabel } from './unique-labels.ts';
@@ -26,6 +31,12 @@ export interface TitleIndex {
   readonly papersTitled: (text: string, most: number) => Promise<readonly string[]>;
   /** See `findLabel`. */
   readonly labelled: (text: string) => Promise<{ id: string; name: string } | undefined>;
+  /** Ids of the records that match some words best, even if they are no topic. */
+  readonly matching?: (text: string, count: number) => Promise<readonly string[]>;
+  /** The label that leads back to a paper. */
+  readonly label: (paper: CountedPaper) => Promise<string | undefined>;
+  /** The years that references to a work print, which for a book are those of its editions. */
+  readonly citedYears?: (id: string) => readonly (number | null)[];
   /** Whether some title has the word. */
   readonly hasWord: (word: string) => Promise<boolean>;
 }
@@ -34,6 +45,7 @@ export const noIndex: TitleIndex = {
   topic: async () => undefined,
   papersTitled: async () => [],
   labelled: async () => undefined,
+  label: async () => undefined,
   hasWord: async () => false,
 };
 
@@ -60,8 +72,22 @@ const minTitles = 3;
 /** Runs an answer on the arrays as they are now. */
 export type OnWholeGraph = <T>(answer: (loaded: LoadedGraph) => Promise<T>) => Promise<T>;
 
-export function titleIndex(onWhole: OnWholeGraph): TitleIndex {
+export function titleIndex(onWhole: OnWholeGraph, library?: LibraryView): TitleIndex {
   return {
+    matching: (text, count) =>
+      onWhole(async ({ graph, facts }) => {
+        const records = matchWords(graph, (await facts([])).texts, text).ranked.filter(
+          ([paper]) => !isStub(graph, paper),
+        );
+        return records.slice(0, count).map(([paper]) => graph.ids.at(paper));
+      }),
+    citedYears: (id) =>
+      library
+        ?.versionEvidence([id])
+        .get(id)
+        ?.references.map(({ year }) => year) ?? [],
+    label: (paper) =>
+      onWhole(async (loaded) => labelOf((await withLabels(loaded, [toPaper(paper, paper.counts)]))[0]!)),
     topic: (text) => onWhole((loaded) => findTopic(loaded, text)),
     papersTitled: (text, most) =>
       onWhole(async ({ graph, facts }) => {

@@ -48,5 +48,7 @@ export function topicLeadOverAuthor(
 ): number | undefined {
   if (mentions < minMentions.plain) return undefined;
   const others = found.filter(({ id }) => written.every((own) => own.id !== id));
+  // "GAN" is not how a name is written.
+  if (/^\p{Lu}{2,}s?$/u.test(text)) return preference;
   return (titlesWith(text, others) > written.length ? preference : -preference) / 4;
 }

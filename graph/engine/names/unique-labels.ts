@@ -2,7 +2,7 @@
  * Makes the labels of papers unique in the whole graph, so that a printed label can be typed back: "Spanner 2017", "Lee 2011b".
  * Only hashes of the names are held in memory. A collision adds a needless suffix and does no other harm.
  */
-import { type CitationGraph, paperFlags, unknownYear } from '../../lineage/arrays/citation-graph.ts';
+import { type CitationGraph, paperFlags, timesCited, unknownYear } from '../../lineage/arrays/citation-graph.ts';
 import { findName } from '../../lineage/facts/name-index.ts';
 import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
 import { fold } from '../../model/folding.ts';
@@ -79,9 +79,20 @@ function namesakes(index: LabelIndex, hashes: readonly number[]): Map<number, nu
   return groups;
 }
 
-/** Returns the paper that keeps the plain label: the only one of the best rank. */
-function ownerOf(index: LabelIndex, [first, second]: readonly number[]): number | undefined {
-  return second === undefined || rankOf(index, first!) < rankOf(index, second) ? first : undefined;
+/** Returns the paper that keeps the plain label: of one author and year the far most cited, else the only one of the best rank. */
+function ownerOf(index: LabelIndex, group: readonly number[]): number | undefined {
+  const { graph, bylines } = index;
+  const [first, second] = group;
+  if (second === undefined) return first;
+  const [most, next] = group.toSorted((a, b) => timesCited(graph, b) - timesCited(graph, a)) as [number, number];
+  const isByline = group.every((paper) => bylines[paper] === bylines[most]);
+  if (isByline && isFarMore(timesCited(graph, most), timesCited(graph, next))) return most;
+  return rankOf(index, first!) < rankOf(index, second) ? first : undefined;
+}
+
+/** Whether a work is cited so much more than its namesake that people mean it. */
+export function isFarMore(citations: number, others: number): boolean {
+  return citations >= 5 * (others + 1);
 }
 
 function rankOf({ graph, shortNames: { ofPaper } }: LabelIndex, paper: number): number {

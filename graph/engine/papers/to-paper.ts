@@ -1,6 +1,6 @@
 import type { Paper } from '../../answers/paper.ts';
 import type { PaperCounts, ReaderNotes, StoredPaper } from '../../model/paper.ts';
-import { plainNamesOf } from '../../model/paper-label.ts';
+import { plainNamesOf, readableTitle } from '../../model/paper-label.ts';
 import { addressOf } from '../../model/paper-links.ts';
 import { summaryOf } from '../../model/summary.ts';
 
@@ -22,7 +22,7 @@ export function toPaper(stored: StoredPaper, counts: PaperCounts): Paper {
   const address = addressOf(stored);
   return {
     id: stored.id,
-    title: stored.title,
+    title: readableTitle(stored),
     ...(stored.titleStatus === undefined ? {} : { titleStatus: stored.titleStatus }),
     ...(shortName === undefined ? {} : { shortName }),
     // Answers give only the printed name, from which the surname would be guessed otherwise.

@@ -1,10 +1,10 @@
 /** LaTeX values around citation-js: made ready for its parser, and made plain text without it where it gives up. */
 
-import { splitFormulas } from '../../../graph/model/tex-math.ts';
+import { splitFormulas, symbols } from '../../../graph/model/tex-math.ts';
 import { withoutFormatting } from '../../titles.ts';
 import { withoutInvisible } from '../entry/invisible.ts';
 import { knownCommands } from './citation-js.ts';
-import { hideFormulas, showFormulas, symbols } from './formulas.ts';
+import { hideFormulas, showFormulas } from './formulas.ts';
 
 // Commands that citation-js does not know, and what they print.
 const signs: Readonly<Record<string, string>> = {

@@ -165,7 +165,7 @@ function syllabusFor(
   const chosen: StudyPaper[] = [...named.map((paper) => ({ paper, worth: 0 })), ...fitting.chosen];
   // Labelled papers have levels of difficulty, which place an overview better.
   const placed = topic.isCurated ? chosen.map(({ part: _, ...paper }) => paper) : chosen;
-  const stages = stagesOf(graph, facts, placed, { goal, isCurated: topic.isCurated }, questions);
+  const stages = stagesOf(graph, facts, placed, goal, questions);
   return { goal, chosen, left: fitting.left.map(({ paper }) => paper), stages };
 }
 

@@ -5,9 +5,8 @@ import { namesOfPaper } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import type { StudyPaper } from '../../../lineage/study/study-choice.ts';
 import { studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
-import type { Topic } from '../../../lineage/topics/topic.ts';
 import { headingOf } from '../clusters/group-names.ts';
-import type { Syllabus, SyllabusStage } from './syllabus.ts';
+import type { SyllabusStage } from './syllabus.ts';
 
 /** What a stage on a topic answers, by topic: the second question is for a second stage on the same. */
 export type TopicQuestions = Readonly<Record<string, readonly string[]>>;
@@ -25,7 +24,7 @@ export function stagesOf(
   graph: CitationGraph,
   facts: PaperFacts,
   chosen: readonly StudyPaper[],
-  { goal, isCurated }: Pick<Syllabus, 'goal'> & Pick<Topic, 'isCurated'>,
+  goal: number | null,
   questions: TopicQuestions = {},
 ): SyllabusStage[] {
   const inPart = (part: StudyPaper['part']): number[] =>
@@ -38,7 +37,7 @@ export function stagesOf(
   ];
   const middle = (): Stage[] => {
     const main = mostFrequent(order, (paper) => namesOfPaper(facts.topics, paper).slice(0, 1));
-    if (isCurated && (areCurated(facts, order) || Object.hasOwn(questions, main ?? ''))) {
+    if (areCurated(facts, order) || Object.hasOwn(questions, main ?? '')) {
       const stages = studyStages(graph, facts, studyOrder(graph, facts, inPart(undefined)), maxStages);
       return stageTitles(facts, stages, graph, questions).map((title, at) => [title, stages[at]!]);
     }

@@ -130,6 +130,12 @@ it.each([
   ['treemaps', 'We present the treemap, a space-filling picture of a hierarchy.', true],
   ['PTSD', 'Treatment of PTSD is a challenge for many clinics in the country.', false],
   ['PTSD', 'PTSD is a major burden on public health in many countries.', false],
+  ['gout', 'Gout is a disease of the joints caused by crystals of uric acid.', true],
+  ['gout', 'Gout is a significant health concern requiring early and accurate diagnosis.', false],
+  ['gout', 'Gout is one of the most common consequences of a rich diet.', false],
+  ['gout', 'Gout is a complex and painful disease, which costs billions each year.', false],
+  ['gout', 'Nurses filled in a short form, called the gout mobility score.', false],
+  ['AHP', 'AHP is a widely used method for making decisions, but it has not been studied here.', false],
   ['PTSD', 'PTSD was measured with a checklist at three points in time.', false],
   ['C++ (language', 'Nothing here speaks of that term, whatever its brackets.', false],
 ])('%s is defined by "%s": %s', (term, sentence, isDefined) => {
