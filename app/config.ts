@@ -46,6 +46,9 @@ export interface Config {
   readonly askedSources: readonly string[];
   readonly mailto: string | null;
   readonly sources: Readonly<Record<SourceName, { readonly url: string | null; readonly key: string | null }>>;
+  readonly zoteroUrl: string;
+  /** The server uses Zotero even if other machines can reach it. */
+  readonly serveZotero: boolean;
   /** Unknown variables that start with `STEMMA_`: most likely misspelt. */
   readonly unknown: readonly string[];
 }
@@ -108,6 +111,8 @@ export function readConfig(env: Environment): Config {
         return [name, { url: reader.url(`${variable}_URL`), key: reader.text(`${variable}_KEY`) }];
       }),
     ) as Config['sources'],
+    zoteroUrl: reader.url('ZOTERO_URL') ?? 'http://127.0.0.1:23119',
+    serveZotero: reader.flag('SERVE_ZOTERO'),
     unknown: reader.unknown(['CORPUS']),
   };
   reader.throwProblems();

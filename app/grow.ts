@@ -1,6 +1,6 @@
 /** Grows a stored graph from the networked sources: `expand`, `update` and topics, with the sources opened and closed. */
 import { type ExpandOptions, expandDirections, expandOptions, maxExpandCitations } from '../graph/answers/growth.ts';
-import { StemmaError } from '../graph/index.ts';
+import { isStemmaError, StemmaError } from '../graph/index.ts';
 import {
   type ExpandReport,
   expand,
@@ -8,6 +8,7 @@ import {
   type GrowthRequest,
   type IngestOptions,
   type IngestReport,
+  isZotero,
   type Stores,
   type TitlesReport,
   type UpdateReport,
@@ -60,11 +61,45 @@ export async function fetchCitedTitles(
 }
 
 /**
- * Fetches the papers that have come to cite the listed ones since the last check.
- * @throws StemmaError `source-unavailable` offline
+ * Reads what has changed in Zotero, then fetches the papers that have come to cite the listed ones since the last check.
+ * @param options.zotero false: Zotero is not asked
+ * @throws StemmaError `source-unavailable` offline, unless a list is from Zotero
  */
-export function updatePapers(config: Config, stores: Stores, options: GrowOptions = {}): Promise<Noted<UpdateReport>> {
-  return withSources(config, { ...options, refresh: true }, (request, hooks) => update(stores, request, hooks));
+export async function updatePapers(
+  config: Config,
+  stores: Stores,
+  options: GrowOptions & { readonly zotero?: boolean } = {},
+): Promise<Noted<UpdateReport>> {
+  const lists = stores.library.lists.heads().filter(({ origin }) => options.zotero !== false && isZotero(origin));
+  const notes: string[] = [];
+  for (const list of lists) notes.push(await readAgain(config, stores, list, options));
+  const how = { ...options, refresh: true, worksOffline: lists.length > 0 };
+  const report = await withSources(config, how, (request, hooks) => update(stores, request, hooks));
+  return { ...report, notes: [...notes, ...report.notes] };
+}
+
+/** Ingests a list again if it has changed. @returns a note on the outcome: a closed Zotero does not stop an update */
+async function readAgain(
+  config: Config,
+  stores: Stores,
+  { origin, title }: { readonly origin: string; readonly title: string },
+  { sources, onEvent = () => {}, signal = new AbortController().signal }: GrowOptions,
+): Promise<string> {
+  const online = openOnline(config, sources ? { sources } : {});
+  try {
+    const plan = await listsPlan([origin], { bibliographies: [], names: true, online }).catch((error: unknown) => {
+      if (isStemmaError(error)) return error;
+      throw error;
+    });
+    if (isStemmaError(plan)) return `The list "${title}" was not read again. ${plan.message} ${plan.hint ?? ''}`.trim();
+    const report = await executePlan(stores, plan, { onEvent, signal, always: false, home: config.home });
+    const outcome = report === null ? 'has not changed' : 'was read again';
+    return [`The list "${title}" ${outcome}.`, ...(report === null ? [] : describeOnline(report.online, online))].join(
+      '\n',
+    );
+  } finally {
+    await online.open.close();
+  }
 }
 
 /**
@@ -94,10 +129,16 @@ export async function ingestTopic(
 
 async function withSources<Report extends IngestReport>(
   config: Config,
-  { sources: names, refresh = false, onEvent = () => {}, signal }: GrowOptions,
+  {
+    sources: names,
+    refresh = false,
+    onEvent = () => {},
+    signal,
+    worksOffline,
+  }: GrowOptions & { worksOffline?: boolean },
   work: (request: GrowthRequest, hooks: IngestOptions) => Promise<Report>,
 ): Promise<Noted<Report>> {
-  if (config.offline) {
+  if (config.offline && !worksOffline) {
     throw new StemmaError('source-unavailable', 'Nothing was fetched: Stemma runs offline.', {
       hint: 'Run it without STEMMA_OFFLINE.',
     });

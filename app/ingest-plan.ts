@@ -20,6 +20,7 @@ import {
   type Input,
   identifierList,
   isPaperAddress,
+  isZotero,
   type ListText,
   linkIdentifiers,
   type MetadataSource,
@@ -35,6 +36,7 @@ import {
   topicList,
   withPace,
   withRequests,
+  zoteroList,
 } from '../ingest/index.ts';
 import type { Online } from './online.ts';
 import { packageVersion } from './package-version.ts';
@@ -198,7 +200,7 @@ function namedIdentifier(name: string): string | null {
 
 /** Three words or more that do not look like the path of a file; `title: …` marks any other title. */
 function namedTitle(name: string): string | null {
-  if (existsSync(name)) return null;
+  if (existsSync(name) || isZotero(name)) return null;
   const text = name.trim().replace(/\s+/g, ' ');
   const marked = /^title: ?(.+)/i.exec(text)?.[1];
   if (marked !== undefined) return marked;
@@ -208,6 +210,7 @@ function namedTitle(name: string): string | null {
 
 async function readGivenList(name: string, { format, online, allowPrivate }: GivenOptions): Promise<ListText> {
   if (name === '-') return standardInputList(format);
+  if (online && isZotero(name)) return zoteroList(name, online.zotero);
   if (isAddress(name)) {
     if (online?.offline === true) {
       throw new StemmaError('source-unavailable', `${name} was not fetched: this run is offline.`, {
@@ -235,6 +238,7 @@ export function fetchOptions(allowPrivate = false) {
 /** A list that was sent to the server as text, or by its address. */
 async function readPostedList(path: string, options: GivenOptions): Promise<ListText> {
   const posted = await readPosted(path);
+  if (isZotero(posted.text ?? '')) return readGivenList(posted.text!, options);
   const isList = posted.url !== undefined && !isPaperAddress(posted.url);
   return isList ? readGivenList(posted.url, options) : postedList(posted);
 }
@@ -269,7 +273,10 @@ export function withProgressOf(plan: IngestPlan, { sources }: IngestRequest, onE
 
 /** @returns null when everything was in already */
 export function executePlan(stores: Stores, plan: IngestPlan, options: PlanOptions): Promise<IngestReport | null> {
-  const { always, home, signal } = options;
+  const { home, signal } = options;
+  // The journal still has a list that was removed.
+  const origins = stores.library.lists.heads().map(({ origin }) => origin);
+  const always = options.always || plan.inputs.some(({ name }) => isZotero(name) && !origins.includes(name));
   let { onEvent } = options;
   const request = async () => {
     const asked = { ...(await plan.request()), home };

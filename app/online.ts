@@ -1,6 +1,6 @@
 /** Opens the networked sources that environment and options choose, and reports what they could not answer. */
 import { StemmaError } from '../graph/index.ts';
-import { type OpenSources, openSources, type PartsMissing } from '../ingest/index.ts';
+import { type OpenSources, openSources, type PartsMissing, type Zotero, ZoteroApi } from '../ingest/index.ts';
 import type { Config } from './config.ts';
 import { packageVersion } from './package-version.ts';
 import { warn } from './session.ts';
@@ -24,6 +24,8 @@ export interface Online {
   readonly limits: { readonly inAll: number; readonly perPaper: number };
   /** Nothing is asked over the network. */
   readonly offline: boolean;
+  /** It is on this machine, so it is asked offline too. */
+  readonly zotero: Zotero;
   /** For the journal: everything else that the result depends on. */
   readonly inputs: readonly string[];
 }
@@ -59,7 +61,11 @@ export function openOnline(config: Config, options: OnlineOptions): Online {
     `${citations}`,
     `${limits.inAll} ${limits.perPaper}`,
   ];
-  return { open, depth, citations, limits, offline, inputs };
+  return { open, depth, citations, limits, offline, inputs, zotero: zoteroOf(config, options.refresh) };
+}
+
+export function zoteroOf({ zoteroUrl, root }: Config, refresh = false): Zotero {
+  return { api: new ZoteroApi(zoteroUrl), home: root.home, refresh };
 }
 
 /** Lines for the report: what is missing and why, whose data are shown. */

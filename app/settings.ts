@@ -21,6 +21,8 @@ const described = {
   MAX_CITATIONS: 'A graph with more citations is not held in memory; default 50 million',
   CITATIONS: 'The default of `--citations`, also for `start` and the page; 0 fetches no citing papers',
   SOURCES: 'The default of `--sources`, also for `start` and the page',
+  ZOTERO_URL: 'Where your Zotero listens; default `http://127.0.0.1:23119`',
+  SERVE_ZOTERO: '1 to let a server that other machines can reach read and add to the Zotero on its machine',
   OFFLINE: '1 to use no network',
   MAILTO: 'Your mail address: Crossref answers faster to those who say who they are',
 } as const;

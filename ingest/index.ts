@@ -85,6 +85,8 @@ export {
 export { type ChangedEntry, settle } from './pipeline/review/settle.ts';
 export { storedListText } from './pipeline/review/stored-items.ts';
 export { topicList } from './pipeline/topic/topic-list.ts';
+export { addLacking, planSending } from './pipeline/zotero/send-to-zotero.ts';
+export { isZotero, zoteroList } from './pipeline/zotero/zotero-list.ts';
 export {
   type IngestEvent,
   type IngestStage,
@@ -110,4 +112,6 @@ export {
   registrations,
   type SourceSettings,
 } from './sources/registry.ts';
+export { ZoteroApi } from './sources/zotero/zotero-api.ts';
+export type { Zotero } from './sources/zotero/zotero-items.ts';
 export { ruleInWords } from './works/rules-in-words.ts';

@@ -2,7 +2,7 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { printable } from '../../app/printable.ts';
-import type { Overrides } from '../../app/session.ts';
+import { configure, type Overrides } from '../../app/session.ts';
 import { bibtexWarnings, transliterated } from '../../graph/export/bibtex-report.ts';
 import { parseExportFormat } from '../../graph/export/export-formats.ts';
 import { exportPapers } from '../../graph/export/export-papers.ts';
@@ -22,17 +22,21 @@ export interface ExportCommandOptions extends Overrides {
   readonly output?: string;
   readonly append?: string;
   readonly transliterate?: boolean;
+  readonly send?: string;
+  readonly notIn?: string;
 }
 
 export async function exportCommand(options: ExportCommandOptions): Promise<void> {
   const format = options.format === 'html' ? null : wordOf(() => parseExportFormat(options.format));
-  const selection = selectionOf(options);
+  const selection = { ...selectionOf(options), notIn: options.notIn };
   const isBibtex = format === 'bibtex' || format === 'biblatex';
   const { append, output, transliterate = false } = options;
   if (!isBibtex && (append !== undefined || transliterate))
     throw new StemmaError('wrong-use', '--append and --transliterate need the format bibtex or biblatex.');
   if (append !== undefined && output !== undefined)
     throw new StemmaError('wrong-use', '--append and --output cannot be combined.');
+  if (options.send !== undefined && (options.send !== 'zotero' || (append ?? output) !== undefined))
+    throw new StemmaError('wrong-use', '--send takes the word zotero, and goes without --output and --append.');
   // A bibliography is parsed again for its export, and V8 would keep four times the live data in garbage.
   setFlagsFromString('--heap-growing-percent=60');
   const messages: string[] = [];
@@ -44,6 +48,10 @@ export async function exportCommand(options: ExportCommandOptions): Promise<void
     return text;
   };
   await withEngine(options, async (engine) => {
+    if (options.send !== undefined) {
+      const papers = (await selectedEntries(engine, selection, { warn })).map(({ paper }) => paper);
+      return (await import('../run/send-zotero.ts')).sendToZotero(configure(options), papers);
+    }
     if (format === null) {
       const { exportPage } = await import('../run/export-page.ts');
       return write(await exportPage(engine, selection, new Date(), warn), output);

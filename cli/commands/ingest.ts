@@ -6,7 +6,7 @@ import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { isUnrelated } from '../../app/unrelated-list.ts';
 import { type GraphStore, StemmaError } from '../../graph/index.ts';
-import { planRequest } from '../../ingest/index.ts';
+import { isZotero, planRequest } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runPlan } from '../run/ingesting.ts';
 import { describePlan } from '../text/plan-text.ts';
@@ -61,8 +61,16 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
   const stores = await openStores(config, { create: true });
   try {
     for (const plan of plans) {
-      const report = await runPlan(stores, plan, { json: options.json === true, always: true, home: config.home });
-      if (report === null) continue;
+      const always = (options.refresh ?? options.pdfs) === true || !plan.inputs.every(({ name }) => isZotero(name));
+      const report = await runPlan(stores, plan, { json: options.json === true, always, home: config.home });
+      if (report === null) {
+        const lists = stores.library.lists
+          .heads()
+          .filter(({ origin }) => plan.inputs.some(({ name }) => name === origin));
+        const asJson = JSON.stringify({ unchanged: true, lists: lists.map(({ id, title }) => ({ id, title })) });
+        process.stdout.write(`${options.json === true ? asJson : 'Nothing has changed in Zotero.'}\n`);
+        continue;
+      }
       const told = describeOnline(report.online, online).map((line) => `${line}\n`);
       if (options.json !== true) process.stderr.write(printable(told.join('')));
       const asJson = () => `${JSON.stringify({ ...report, counts: stores.library.works.evidenceCounts() })}\n`;

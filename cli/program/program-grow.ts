@@ -46,6 +46,7 @@ export function addGrowth(program: Command): void {
   program
     .command('update')
     .description('fetch and show what has newly cited the papers of your lists')
+    .option('--no-zotero', 'do not read what has changed in Zotero first')
     .option(...sourcesOption)
     .option(...jsonOption)
     .option(...storeOption)

@@ -70,7 +70,7 @@ function addIngest(program: Command): void {
     .command('ingest')
     .argument(
       '[lists...]',
-      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed, EndNote, Ovid, Cochrane, RefWorks and NoteExpress, MODS: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title; or "topic: WORDS"',
+      'reading lists in Markdown, BibTeX, RIS, CSL-JSON, Zotero RDF, HTML, Word, Org, .bbl or plain text, tables (CSV, TSV, xlsx), exports of Web of Science, Scopus, PubMed, EndNote, Ovid, Cochrane, RefWorks and NoteExpress, MODS: files, addresses, - for standard input; PDFs and folders of them; or single papers: DOI, URL, PMID, arXiv id, title; or "topic: WORDS"; or zotero:, zotero:COLLECTION, zotero:group/NAME',
     )
     .description('read lists, find their papers, fetch their references and citing works')
     .option('--format <format>', 'a format or its file ending, such as markdown, bibtex or text; detected unless given')
@@ -171,6 +171,8 @@ function addExport(program: Command): void {
     .option('--ask <question...>', 'the papers of an answer; a graph also has those asked about')
     .option('--list <list>', 'all papers of a reading list, by its id')
     .option('--all', 'every paper of the graph')
+    .option('--not-in <list>', 'leave out the papers of this list or collection')
+    .option('--send <program>', 'zotero: add the papers that it lacks to the collection selected there')
     .option(
       '--format <format>',
       'bibtex, biblatex, ris, csl-json, csv, md; with citations: citations-csv, graphml, gexf, dot, html (one page that works without Stemma)',

@@ -64,7 +64,7 @@ function argumentsOf(task: IngestTask): string[] {
   if (task.kind === 'remove') return ['lists', 'remove', ...(task.prune ? ['--prune'] : []), '--', task.list];
   if (task.kind === 'pdf') return ['expand', '--json', '--pdfs', '--', task.paper];
   if (task.kind === 'titles') return ['fetch-titles', '--json', ...task.papers.map((id) => `--ids=${id}`)];
-  if (task.kind === 'update') return ['update', '--json'];
+  if (task.kind === 'update') return ['update', '--json', ...(task.zotero ? [] : ['--no-zotero'])];
   if (task.kind === 'demo') return ['demo', task.action, '--json'];
   if (task.kind === 'expand') {
     const references = task.references ? ['--references'] : [];

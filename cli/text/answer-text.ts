@@ -2,6 +2,7 @@
  * Answers to questions in words as text for a person: short, with what speaks for each paper. What was left out, and what the
  * graph does not know, is said by `answerNotes`, apart from the result.
  */
+
 import type { QuestionAnswers } from '../../graph/catalog/questions.ts';
 import {
   type Answered,
@@ -19,6 +20,7 @@ import {
 import { haveShortNames, opensWithThemes, starsTell } from '../../graph/layout/picture-labels.ts';
 import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
+import { marksOf } from '../../graph/model/paper-label.ts';
 import { modelNote, summaryInList, summaryInWords } from '../../graph/model/summary.ts';
 import { comparisonInWords } from './answers/compare.ts';
 import { mostCitedInWords } from './answers/most-cited.ts';
@@ -213,16 +215,17 @@ function papersInWords(papers: readonly Paper[], limit = usualPapers, list = inC
 }
 
 function paperInWords(paper: PaperDetails): string {
-  const { title, authors, year, venue, abstract, read, url, listedIn, retracted } = paper;
+  const { title, authors, year, venue, abstract, read, url, listedIn, zotero } = paper;
   const printed = [venue, venue?.includes(String(year)) === true ? null : year].filter((part) => part !== null);
   return [
-    `${title}${retracted === true ? ' (retracted)' : ''}`,
+    `${title}${marksOf(paper)}`,
     authors.map(({ name }) => name).join(', '),
     printed.join(', '),
     summaryInWords(paper) ?? abstract ?? '',
     `${referencesHere(paper)} ${citersHere(paper)}`,
     ...listedIn.map(({ listTitle, section }) => `On the list ${[listTitle, ...section.slice(-1)].join(', ')}.`),
     read?.[0] ?? url ?? '',
+    zotero ?? '',
   ]
     .filter((line) => line !== '')
     .join('\n');

@@ -1,12 +1,13 @@
 /** Papers as lines of a list on the terminal. */
 import { describePaper, type Paper, shorten } from '../../graph/index.ts';
+import { marksOf } from '../../graph/model/paper-label.ts';
 
 /** Papers shown, unless the question says how many. */
 export const usualPapers = 15;
 const titleLength = 56;
 
 export function paperLine(paper: Paper): string {
-  return `${paper.year ?? '    '}  ${shorten(nameOf(paper), titleLength)}${markOf(paper)}`;
+  return `${paper.year ?? '    '}  ${shorten(nameOf(paper), titleLength)}${marksOf(paper)}`;
 }
 
 /** Writes papers with what speaks for each. */
@@ -22,10 +23,6 @@ export const withWholeTitles: PaperList = (rows) =>
 function nameOf({ shortName, title }: Paper): string {
   const isSaid = shortName === undefined || title.toLowerCase().startsWith(shortName.toLowerCase());
   return isSaid ? title : `${shortName}: ${title}`;
-}
-
-function markOf({ retracted }: Paper): string {
-  return retracted === true ? ' (retracted)' : '';
 }
 
 /** In two columns. */

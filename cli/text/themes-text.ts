@@ -1,7 +1,9 @@
 /** A family tree by its themes: each with its name and best papers, one a line. */
+
 import { type Paper, type StemmaAnswer, shorten } from '../../graph/index.ts';
 import { pictureLabel, pictureTitle } from '../../graph/layout/picture-labels.ts';
 import { bandParents, otherPapers, themeExtent } from '../../graph/layout/theme-bands.ts';
+import { marksOf } from '../../graph/model/paper-label.ts';
 
 /** Papers shown of each theme, unless all are asked for. */
 const bestPapers = 5;
@@ -15,7 +17,7 @@ export function drawThemes({ roots, papers, themes }: StemmaAnswer, columns: num
   const line = (indent: string, paper: Paper): string => {
     const label = pictureLabel(paper);
     const year = paper.year === null || label.endsWith(String(paper.year)) ? '' : ` (${paper.year})`;
-    const start = `${indent}${label}${year}${paper.retracted === true ? ' (retracted)' : ''}`;
+    const start = `${indent}${label}${year}${marksOf(paper)}`;
     const room = columns === 0 ? Number.POSITIVE_INFINITY : Math.max(minTitle, columns - start.length - 2);
     return `${start}  ${shorten(pictureTitle(paper), room)}`.trimEnd();
   };

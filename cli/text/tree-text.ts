@@ -14,6 +14,7 @@ import {
   textSpacing,
   withStrengths,
 } from '../../graph/layout/stemma-rows.ts';
+import { marksOf } from '../../graph/model/paper-label.ts';
 
 export function drawTree(answer: StemmaAnswer, columns: number): string {
   const rows = placeRows(answer);
@@ -141,10 +142,10 @@ export function drawOutline(answer: StemmaAnswer): string {
   return lines.join('\n');
 }
 
-function outlineLabel({ title, shortName, year, retracted }: Paper, isListed: boolean): string {
+function outlineLabel({ title, shortName, year, ...paper }: Paper, isListed: boolean): string {
   // "Zab: High-performance broadcast" says its name itself.
   const name = shortName === undefined || title.startsWith(shortName) ? '' : `${shortName}: `;
-  return `${year ?? '    '}  ${name}${shorten(title, 72)}${isListed ? ' ★' : ''}${retracted === true ? '  (retracted)' : ''}`;
+  return `${year ?? '    '}  ${name}${shorten(title, 72)}${isListed ? ' ★' : ''}${marksOf(paper)}`;
 }
 
 function byYear(a: StemmaAnswer['papers'][number], b: StemmaAnswer['papers'][number]): number {

@@ -59,6 +59,7 @@ const paperFields = {
     .array(z.string())
     .exactOptional()
     .describe('URLs where it can be read or looked up, best first; absent if none is known'),
+  zotero: z.string().exactOptional().describe('It is in your Zotero library, and this link shows it there'),
   retracted: z.literal(true).exactOptional().describe('A source says that it was retracted or withdrawn'),
 };
 

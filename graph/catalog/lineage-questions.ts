@@ -15,7 +15,7 @@ import type { LineageDirection } from '../model/citation.ts';
 import { treeRoots } from '../model/tree-roots.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion } from './definition.ts';
-import { limit, stubs, yearsInOrder } from './parameters.ts';
+import { leftOut, limit, notIn, stubs, yearsInOrder } from './parameters.ts';
 
 const walk = {
   of: subjectName,
@@ -36,13 +36,17 @@ function sayWalk({ direction, depth, ...rest }: { direction: LineageDirection; d
 
 export const lineageQuestion = defineQuestion({
   summary: 'Every paper that builds on it, or that it builds on, within some steps, and what each takes from the other',
-  parameters: { ...walk, limit: limit() },
+  parameters: { ...walk, limit: limit(), notIn },
   conflict: yearsInOrder,
   answer: lineage,
   defaults: { depth: 2, limit: 300 },
   run: (store, loaded, query: AskedLineage, { systems }) => lineageOf(store, loaded, query, systems),
   needs: walkNeed,
-  resolve: async ({ of, ...query }, { subject }) => ({ ...query, ids: treeRoots(await subject(of), query.direction) }),
+  resolve: async ({ of, notIn, ...query }, { subject, engine }) => ({
+    ...query,
+    ...(await leftOut(engine, notIn)),
+    ids: treeRoots(await subject(of), query.direction),
+  }),
   roots: ({ roots }) => roots,
   papers: ({ papers }) => papers,
   say: sayWalk,

@@ -14,7 +14,7 @@ import { type StoryQuery, storyOf } from '../engine/queries/story.ts';
 import { systemsBuiltOn } from '../engine/queries/systems.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion, runQuery } from './definition.ts';
-import { limit, stubs, yearsInOrder } from './parameters.ts';
+import { leftOut, limit, notIn, stubs, yearsInOrder } from './parameters.ts';
 
 export const mostCitedQuestion = defineQuestion({
   summary:
@@ -25,6 +25,7 @@ export const mostCitedQuestion = defineQuestion({
     sort: z.enum(['citations', 'year']).describe('The order in which they are shown: citations, year'),
     type: workType.exactOptional(),
     ...years,
+    notIn,
   },
   conflict: yearsInOrder,
   answer: mostCited,
@@ -34,7 +35,11 @@ export const mostCitedQuestion = defineQuestion({
     of === undefined
       ? { whole: 'The most cited works are counted in the whole graph; name a topic or paper to have its own.' }
       : aroundNeed([of], ['items']),
-  resolve: async ({ of, ...query }, { subject }) => (of === undefined ? query : { ...query, of: await subject(of) }),
+  resolve: async ({ of, notIn, ...query }, { subject, engine }) => ({
+    ...query,
+    ...(await leftOut(engine, notIn)),
+    ...(of !== undefined && { of: await subject(of) }),
+  }),
   papers: ({ items }) => items,
   say: ({ of: _, sort: __, ...query }, of?: Subject) => sayQuestion({ ...query, ask: 'most-cited', ...(of && { of }) }),
   http: '/api/most-cited?of=consensus&limit=10',

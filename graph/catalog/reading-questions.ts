@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { comparison } from '../answers/comparison.ts';
 import { maxIncluded, maxSkipped, studyTime, subjectName, wholeNumber } from '../answers/parameters.ts';
-import { prerequisites, similar } from '../answers/reading.ts';
+import { type PrerequisitesQuery, prerequisites, similar } from '../answers/reading.ts';
 import { plan } from '../answers/study.ts';
 import { aroundNeed } from '../engine/needs.ts';
 import { type CompareQuery, compareSubjects } from '../engine/queries/compare/compare.ts';
@@ -11,7 +11,7 @@ import { type PlanQuery, planFor } from '../engine/queries/study/plan.ts';
 import { prerequisitesOf } from '../engine/queries/study/prerequisites.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion } from './definition.ts';
-import { limit } from './parameters.ts';
+import { leftOut, limit, notIn } from './parameters.ts';
 
 const relatedLimit = 10;
 
@@ -21,15 +21,29 @@ export const prerequisitesQuestion = defineQuestion({
     of: subjectName,
     limit: limit(),
     related: wholeNumber(0, 200).default(relatedLimit).describe('Related papers in the JSON answer at most'),
+    notIn,
   },
   answer: prerequisites,
   defaults: { limit: 12, relatedLimit },
-  run: prerequisitesOf,
+  run: async (store, loaded, { except = [], ...query }: PrerequisitesQuery & { except?: readonly string[] }) => {
+    const owned = new Set(except);
+    // Each further paper costs time, and those far down the ranking are no prerequisites.
+    const found = await prerequisitesOf(store, loaded, { ...query, limit: query.limit + Math.min(owned.size, 100) });
+    const others = <T extends { paper: { id: string } }>(items: readonly T[]) =>
+      items.filter(({ paper }) => !owned.has(paper.id));
+    const prerequisites = others(found.prerequisites).slice(0, query.limit);
+    return { ...found, query: { ...found.query, ...query }, prerequisites, related: others(found.related) };
+  },
   needs: ({ of }) => aroundNeed([of], ['prerequisites']),
-  resolve: async ({ of, limit, related }, { subject }) => ({ of: await subject(of), limit, relatedLimit: related }),
+  resolve: async ({ of, limit, related, notIn }, { subject, engine }) => ({
+    of: await subject(of),
+    limit,
+    relatedLimit: related,
+    ...(await leftOut(engine, notIn)),
+  }),
   roots: ({ roots }) => roots,
   papers: ({ prerequisites }) => prerequisites,
-  say: ({ limit }, of) => sayQuestion({ ask: 'prerequisites', of, limit }),
+  say: (input, of) => sayQuestion({ ...input, ask: 'prerequisites', of }),
   http: '/api/prerequisites?of=Raft',
   command: { arguments: ['of'], examples: ['Raft', 'consensus'] },
 });
@@ -91,15 +105,19 @@ export const compareQuestion = defineQuestion({
 
 export const similarQuestion = defineQuestion({
   summary: 'Papers that are cited together with it, and cite the same papers',
-  parameters: { of: subjectName, limit: limit() },
+  parameters: { of: subjectName, limit: limit(), notIn },
   answer: similar,
   defaults: { limit: 20 },
   run: similarTo,
   needs: ({ of }) => aroundNeed([of], ['papers']),
-  resolve: async ({ of, ...query }, { subject }) => ({ ...query, of: await subject(of) }),
+  resolve: async ({ of, notIn, ...query }, { subject, engine }) => ({
+    ...query,
+    ...(await leftOut(engine, notIn)),
+    of: await subject(of),
+  }),
   roots: ({ root }) => [root],
   papers: ({ papers }) => papers,
-  say: ({ limit }, of) => sayQuestion({ ask: 'similar', of, limit }),
+  say: (input, of) => sayQuestion({ ...input, ask: 'similar', of }),
   http: '/api/similar?of=Paxos',
   command: { arguments: ['of'], defaults: { limit: 15 }, examples: ['Dynamo', '"stream processing"'] },
 });

@@ -22,7 +22,12 @@ import { type ExportFormat, referenceFormats } from './export-formats.ts';
 import { completedText, idsIn, type Listed, listedEntries } from './export-list.ts';
 import { exportPapers, graphFormats } from './export-papers.ts';
 
-export type Selection =
+export type Selection = Chosen & {
+  /** The id of a list whose papers are left out. */
+  readonly notIn?: string | undefined;
+};
+
+type Chosen =
   /** Identifiers, present or former citation keys, short names or titles. */
   | { readonly papers: readonly string[] }
   /** A question in words. */
@@ -58,7 +63,7 @@ export async function exportSelection(
   const warnings: string[] = [];
   const family = format === 'biblatex' ? 'bibtex' : format;
   const own = ownOf(engine, selection);
-  if ('list' in selection && own?.format === family)
+  if ('list' in selection && own?.format === family && selection.notIn === undefined)
     return completedText(engine, await engine.list(selection.list), own);
   const listed = await selectedEntries(engine, selection, { signal, warn: (message) => warnings.push(message) }, own);
   for (const message of warnings) warn?.(message);
@@ -91,9 +96,13 @@ export async function selectedEntries(
       list.items.filter((item) => !exported.has(item)),
       options,
     );
-    return listed;
+    const isWanted = await outside(engine, selection);
+    return listed.filter(({ paper }) => isWanted(paper.id));
   }
-  const ids = 'all' in selection ? null : (await selectedPapers(engine, selection, { ...options, isGraph: false })).ids;
+  const ids =
+    'all' in selection && selection.notIn === undefined
+      ? null
+      : (await selectedPapers(engine, selection, { ...options, isGraph: false })).ids;
   const papers = await (ids === null ? allEntries(engine) : entriesOf(engine, ids, options.signal));
   const names = new Map('papers' in selection ? selection.papers.map((name) => [name.toLowerCase(), name]) : []);
   return papers.flatMap((paper) => underKeys(paper, names)).map((paper) => ({ paper, own: undefined, items: [] }));
@@ -150,16 +159,27 @@ async function wholeAnswer(
  * The papers that are meant, and what they are together.
  * @param more.isGraph a graph shows the papers that were asked about too; a bibliography of what builds on Raft is without Raft
  */
-export async function selectedPapers(
+export async function selectedPapers(engine: Engine, selection: Selection, options: PaperOptions): Promise<Papers> {
+  const { title, ids } = await chosenPapers(engine, selection, options);
+  if (selection.notIn === undefined) return { title, ids };
+  // Papers may be given by aliases.
+  const present = (await engine.storedPapers(ids)).map(({ id }) => id);
+  return { title, ids: present.filter(await outside(engine, selection)) };
+}
+
+type PaperOptions = SelectOptions & { readonly isGraph: boolean; readonly limit?: number };
+type Papers = { readonly title: string; readonly ids: readonly string[] };
+
+async function outside(engine: Engine, { notIn }: Selection): Promise<(id: string) => boolean> {
+  const ids = new Set(notIn === undefined ? [] : idsIn(await engine.list(notIn)));
+  return (id) => !ids.has(id);
+}
+
+async function chosenPapers(
   engine: Engine,
-  selection: Selection,
-  {
-    signal,
-    warn,
-    isGraph,
-    limit = bounds.limit,
-  }: SelectOptions & { readonly isGraph: boolean; readonly limit?: number },
-): Promise<{ readonly title: string; readonly ids: readonly string[] }> {
+  selection: Chosen,
+  { signal, warn, isGraph, limit = bounds.limit }: PaperOptions,
+): Promise<Papers> {
   if ('papers' in selection) return { title: 'Papers', ids: await idsOfNames(engine, selection.papers, signal) };
   if ('question' in selection) {
     const { question, thisYear } = selection;

@@ -102,6 +102,8 @@ export interface ReaderNotes {
   readonly words?: number;
   /** Addresses where it can be read, best first. */
   readonly read?: readonly string[];
+  /** The link that shows it in the user's Zotero. */
+  readonly zotero?: string;
 }
 
 /** A paper as the stores keep it: one row a work. Everything here is derived from its records and reference strings. */

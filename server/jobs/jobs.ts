@@ -16,7 +16,7 @@ export type IngestTask =
   | { readonly kind: 'remove'; readonly list: string; readonly prune: boolean }
   | { readonly kind: 'pdf'; readonly paper: string }
   | { readonly kind: 'titles'; readonly papers: readonly string[] }
-  | { readonly kind: 'update' }
+  | { readonly kind: 'update'; readonly zotero: boolean }
   | { readonly kind: 'demo'; readonly action: 'add' | 'remove' };
 
 /** Runs a task to its end. Rejects when it failed; stops soon, keeping what is stored, when `signal` says so. */

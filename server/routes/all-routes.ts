@@ -16,6 +16,7 @@ import { savedRoutes } from './saved.ts';
 import { serviceRoutes } from './service.ts';
 import { whyMergedRoute } from './why-merged.ts';
 import { workspaceRoutes } from './workspaces.ts';
+import { zoteroRoutes } from './zotero.ts';
 
 export const allRoutes: readonly AnyRoute[] = [
   ...serviceRoutes,
@@ -30,6 +31,7 @@ export const allRoutes: readonly AnyRoute[] = [
   ...questionRoutes,
   ...readRoutes,
   ...savedRoutes,
+  ...zoteroRoutes,
   whyMergedRoute,
   // Last of the papers: its id may contain slashes.
   paperRoute,

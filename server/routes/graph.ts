@@ -52,7 +52,7 @@ export const graphRoutes: readonly AnyRoute[] = [
     heavy: true,
     query: exportQuery,
     files,
-    handle: ({ query }, context) => exported(context, selectionOf(query), query.format),
+    handle: ({ query }, context) => exported(context, { ...selectionOf(query), notIn: query.notIn }, query.format),
   }),
   route({
     method: 'post',
@@ -63,6 +63,6 @@ export const graphRoutes: readonly AnyRoute[] = [
     query: noQuery,
     body: exportBody,
     files,
-    handle: ({ body }, context) => exported(context, { papers: body.ids }, body.format),
+    handle: ({ body }, context) => exported(context, { papers: body.ids, notIn: body.notIn }, body.format),
   }),
 ];

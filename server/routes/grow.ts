@@ -5,6 +5,7 @@ import { hasDemo, isDemoList } from '../../ingest/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { runningJob } from '../schemas/jobs.ts';
 import { noQuery, paperParams } from '../schemas/parameters.ts';
+import { offersZotero } from './zotero.ts';
 
 const job = { method: 'post', writes: true, query: noQuery, response: runningJob } as const;
 
@@ -37,7 +38,8 @@ export const growRoutes: readonly AnyRoute[] = [
     path: '/api/update',
     summary: 'Fetch what has newly cited the listed papers; the answer is the job, whose report has `newPapers`',
     example: '/api/update',
-    handle: async (_, { jobs }) => jobs.start({ kind: 'update' }, 'Check for new citing papers'),
+    handle: async (_, { jobs, config }) =>
+      jobs.start({ kind: 'update', zotero: offersZotero(config) }, 'Check for new citing papers'),
   }),
   route({
     method: 'get',

@@ -1,13 +1,14 @@
 /** Ingests: starting one of a posted list, watching and cancelling it. */
 
 import { z } from 'zod';
-import { type Job, keepPosted, removePosted } from '../../ingest/index.ts';
+import { isZotero, type Job, keepPosted, removePosted } from '../../ingest/index.ts';
 import { EventsReply } from '../http/events.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { isEnded } from '../jobs/jobs.ts';
 import { startPosted } from '../jobs/resume.ts';
 import { jobPage, jobParams, maxEncodedList, newListBody, runningJob } from '../schemas/jobs.ts';
 import { listParams, noQuery } from '../schemas/parameters.ts';
+import { checkZoteroOffered } from './zotero.ts';
 
 export const jobRoutes: readonly AnyRoute[] = [
   route({
@@ -34,6 +35,7 @@ export const jobRoutes: readonly AnyRoute[] = [
     longestBody: Math.ceil(maxEncodedList / 1e6) * 1e6,
     response: runningJob,
     handle: async ({ body }, { config, jobs }) => {
+      if (isZotero(body.text ?? '')) checkZoteroOffered(config);
       const path = await keepPosted(config.home, body);
       try {
         return startPosted(jobs, path, body.name);

@@ -94,7 +94,7 @@ export const newListBody = z
       .min(1)
       .max(maxListBytes)
       .optional()
-      .describe('Markdown, BibTeX, RIS, CSL-JSON, HTML, a paper a line, or "topic: WORDS"'),
+      .describe('Markdown, BibTeX, RIS, CSL-JSON, HTML, a paper a line, "topic: WORDS", or "zotero:"'),
     bytes: z
       .base64()
       .min(1)

@@ -1,6 +1,7 @@
 /** The parameters of routes that are no question of the catalog. DOIs contain commas, so several ids are `?id=a&id=b`. */
 import { z } from 'zod';
 import { paperId, paperIds, paperLimit, questionText, wholeNumber } from '../../graph/answers/parameters.ts';
+import { notIn } from '../../graph/catalog/parameters.ts';
 import { exportFormats } from '../../graph/export/export-formats.ts';
 import { bounds, fieldDefaults } from '../../graph/index.ts';
 
@@ -50,10 +51,13 @@ export const exportQuery = z
     id: paperIds.default([]).describe(`${paperNames}; repeat it for several`),
     ask: questionText.optional().describe('A question in words: the papers of its answer'),
     list: z.string().min(1).max(500).optional().describe('The id of a reading list'),
+    notIn,
     format,
   })
   .refine(({ id, ask, list }) => Number(id.length > 0) + Number(ask !== undefined) + Number(list !== undefined) === 1, {
     error: 'at least one id is needed, or else either `ask` or `list`',
     path: ['id'],
   });
-export const exportBody = z.strictObject({ ids: idList.describe(paperNames), format }).meta({ id: 'ExportRequest' });
+export const exportBody = z
+  .strictObject({ ids: idList.describe(paperNames), notIn, format })
+  .meta({ id: 'ExportRequest' });

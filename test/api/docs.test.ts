@@ -1,9 +1,10 @@
 import request from 'supertest';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { ingest } from '../../ingest/index.ts';
 import { textList } from '../../ingest/pipeline/list-input.ts';
 import { Jobs } from '../../server/index.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
+import { startZotero } from '../standin/zotero.ts';
 import { paperPdf } from '../support/make-pdf.ts';
 import { smallBibliography, smallList } from '../support/small-bibliography.ts';
 import { temporaryFolder, temporaryStores } from '../support/temporary-store.ts';
@@ -24,7 +25,9 @@ describe('the reference of routes', () => {
     const home = await temporaryFolder();
     const pdf = paperPdf({ title: 'The Part-Time Parliament', authors: 'Leslie Lamport', imprint: parliament });
     await ingest(stores, { lists: [await textList(pdf, '-', 'a.pdf')], collections: [], sources: [], home });
-    const { app } = await testServer({ stores, jobs, env: { STEMMA_HOME: home } });
+    const zotero = await startZotero();
+    onTestFinished(zotero.close);
+    const { app } = await testServer({ stores, jobs, env: { ...zotero.env, STEMMA_HOME: home } });
     const job = jobs.start({ kind: 'decisions', list: 'distributed-systems' }, 'decisions');
     const { key } = stores.library.lists.entries('distributed-systems')[0]!;
     const paxos = { text: 'Paxos', kind: 'paper', papers: [parliament] };

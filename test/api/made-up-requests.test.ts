@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, it } from 'vitest';
+import { startZotero } from '../standin/zotero.ts';
 import { servedAt, startCli } from '../support/run-cli.ts';
 import { seed } from '../support/seed.ts';
 
@@ -23,15 +24,16 @@ const checks = [
   'allow_header_conformance',
 ];
 const home = mkdtempSync(join(tmpdir(), 'stemma-requests-'));
+const zotero = await startZotero();
 const server = startCli(['start', '--port', '0'], {
   home,
-  env: { STEMMA_RATE_LIMIT: '1000000', LOG_LEVEL: 'silent' },
+  env: { ...zotero.env, STEMMA_RATE_LIMIT: '1000000', LOG_LEVEL: 'silent' },
 });
 
 afterAll(async () => {
   const ended = new Promise((resolve) => server.once('close', resolve));
   server.kill('SIGTERM');
-  await ended;
+  await Promise.all([ended, zotero.close()]);
   rmSync(home, { recursive: true, force: true });
 });
 

@@ -1,9 +1,11 @@
 import request from 'supertest';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { type AnyRoute, route } from '../../server/http/route.ts';
 import type { Environment } from '../../server/index.ts';
 import { noQuery } from '../../server/schemas/parameters.ts';
 import { health } from '../../server/schemas/service.ts';
+import { startZotero } from '../standin/zotero.ts';
+import { temporaryFolder } from '../support/temporary-store.ts';
 import { testServer } from './test-server.ts';
 
 const write: AnyRoute = route({
@@ -169,5 +171,40 @@ describe('answers', () => {
     const { app } = await testServer();
     const first = await request(app).get('/api/stats').expect(200);
     await request(app).get('/api/stats').set('If-None-Match', String(first.headers.etag)).expect(304);
+  });
+});
+
+describe('Zotero', () => {
+  it.each([
+    [{}, true],
+    [{ STEMMA_HOST: '0.0.0.0' }, false],
+    [{ STEMMA_TRUSTED_PROXIES: '127.0.0.1' }, false],
+    [{ STEMMA_HOST: '0.0.0.0', STEMMA_SERVE_ZOTERO: '1' }, true],
+  ])('with %j is offered: %s', async (env, offered) => {
+    const zotero = await startZotero();
+    onTestFinished(zotero.close);
+    const STEMMA_TOKEN = 'open-sesame-please';
+    const { app, engine } = await testServer({
+      env: { ...env, ...zotero.env, STEMMA_TOKEN, STEMMA_HOME: await temporaryFolder() },
+    });
+    const call = (method, path, body?) => request(app)[method](path).auth(STEMMA_TOKEN, { type: 'bearer' }).send(body);
+    expect((await call('get', '/api/zotero')).body).toEqual({ offered });
+    const ids = (await engine.search('paxos', 1)).map(({ id }) => id);
+    const send = (query = '') => call('post', `/api/zotero/items${query}`, { ids });
+    if (offered) {
+      expect((await send('?dry=true')).body).toEqual({
+        target: 'My Library',
+        lacking: 1,
+        owned: 0,
+        untitled: 0,
+        added: 0,
+      });
+      await Promise.all([send(), send()]);
+      expect(zotero.own.items.size).toBe(1);
+    } else {
+      await send().expect(403);
+      await call('post', '/api/lists', { name: 'Mine', text: ' Zotero:Thesis\n' }).expect(403);
+      expect(zotero.log).toEqual([]);
+    }
   });
 });

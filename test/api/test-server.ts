@@ -39,7 +39,7 @@ export async function testServer(
     info: (details: object) => void requests.push(details),
     error: (details: object, message: string) => void logged.push({ details, message }),
   };
-  const config = readConfig(options.env ?? {});
+  const config = readConfig({ STEMMA_ZOTERO_URL: process.env.STEMMA_ZOTERO_URL, ...options.env });
   const app = createApp({
     engine,
     config,

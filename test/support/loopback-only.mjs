@@ -44,3 +44,6 @@ function install() {
 
 /** The hosts refused so far. */
 export const refusedHosts = (globalThis[Symbol.for('stemma.refusedHosts')] ??= install());
+
+// No test may reach the developer's own Zotero. `fetch` refuses this port without connecting.
+process.env.STEMMA_ZOTERO_URL ??= 'http://127.0.0.1:9';

@@ -10,6 +10,7 @@ export function planInWords(plan: Plan): string {
     for (const row of planRows(stage, weeks)) {
       lines.push(`  ${row.name}${weekAndHours(row)}`, `      ${row.why}`);
       if (row.url !== undefined) lines.push(`      ${row.url}`);
+      if (row.paper?.zotero !== undefined) lines.push(`      ${row.paper.zotero}`);
       for (const { text, url } of row.companions) lines.push(`      also: ${text} ${url}`);
     }
   }

@@ -5,12 +5,13 @@ import { addressOf } from '../../model/paper-links.ts';
 import { summaryOf } from '../../model/summary.ts';
 
 /** What helps a reader to decide; the number of words only counts in plans. */
-function notesOf({ topics, level, pages, read }: ReaderNotes = {}): Pick<Paper, 'topics' | 'level'> {
+function notesOf({ topics, level, pages, read, zotero }: ReaderNotes = {}): Pick<Paper, 'topics' | 'level'> {
   return {
     ...(topics === undefined ? {} : { topics }),
     ...(level === undefined ? {} : { level }),
     ...(pages === undefined ? {} : { pages }),
     ...(read === undefined ? {} : { read }),
+    ...(zotero === undefined ? {} : { zotero }),
   };
 }
 

@@ -21,6 +21,8 @@ export const limitRule = 'nearer first, then more cited in this graph, then by i
 /** A question, and the only papers that its answer may show, by id; they do not stop the walk. */
 export interface AskedLineage extends LineageQuery {
   readonly only?: readonly string[];
+  /** Papers that it may not show. */
+  readonly except?: readonly string[];
 }
 
 /** @throws StemmaError `not-found` for a root */
@@ -30,7 +32,7 @@ export async function lineageOf(
   asked: AskedLineage,
   knownSystems: KnownSystems,
 ): Promise<Lineage> {
-  const { only: _, ...query } = asked;
+  const { only: _, except: __, ...query } = asked;
   const { graph } = loaded;
   const roots = await findPapers(store, query.ids);
   const numbers = roots.map(({ id }) => numberOf(loaded, id));
@@ -72,8 +74,14 @@ export function walkOf(graph: CitationGraph, roots: readonly number[], { directi
 /** At most `limit` of the papers that the question leaves. */
 function choose(graph: CitationGraph, walk: Traversal, query: AskedLineage, about: About | null): ShownPapers {
   const only = query.only === undefined ? null : new Set(query.only.map((id) => graph.ids.numberOf(id)));
-  const isShown = (paper: number): boolean => (only?.has(paper) ?? true) && (about?.papers.has(paper) ?? true);
-  return shownPapers(graph, walk, { limit: query.limit, ...((only ?? about) && { isShown }), ...yearOptions(query) });
+  const except = query.except && new Set(query.except.map((id) => graph.ids.numberOf(id)));
+  const isShown = (paper: number): boolean =>
+    (only?.has(paper) ?? true) && !except?.has(paper) && (about?.papers.has(paper) ?? true);
+  return shownPapers(graph, walk, {
+    limit: query.limit,
+    ...((only ?? about ?? except) && { isShown }),
+    ...yearOptions(query),
+  });
 }
 
 /** The years of a question as `shownPapers` takes them. */

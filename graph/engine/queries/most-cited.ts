@@ -12,11 +12,10 @@ import { NumberedPapers } from '../papers/numbered-papers.ts';
 /** The arrays do not say which works are books, so this many of the most cited are read from the store, a batch at a time. */
 const searchedForBooks = { works: 5000, batch: 250 } as const;
 
-export async function mostCitedOf(
-  store: GraphStore,
-  loaded: LoadedGraph,
-  query: MostCitedQuery,
-): Promise<MostCitedAnswer> {
+/** `except`: ids of works that are not ranked. Their references still count. */
+type Query = MostCitedQuery & { readonly except?: readonly string[] };
+
+export async function mostCitedOf(store: GraphStore, loaded: LoadedGraph, query: Query): Promise<MostCitedAnswer> {
   const { graph } = loaded;
   const { of, limit, sort, type } = query;
   const citing = await citingPapers(store, loaded, query);
@@ -49,19 +48,24 @@ async function citingPapers(store: GraphStore, loaded: LoadedGraph, { of }: Most
 /** The works that may be ranked. An author's most cited works are their own. */
 async function candidatesOf(
   { graph, facts }: LoadedGraph,
-  { of, from, to, type, only }: MostCitedQuery,
+  { of, from, to, type, only, except = [] }: Query,
   counts: Float64Array,
   citing: ReadonlySet<number>,
 ): Promise<Uint32Array> {
   const numbered = (ids: readonly string[]) => new Set(ids.map((id) => graph.ids.numberOf(id)));
   const allowed = [only, of?.kind === 'author' ? of.papers : undefined].flatMap((ids) => (ids ? [numbered(ids)] : []));
+  const leftOut = numbered(except);
   const isInYears = (year: number): boolean =>
     (from === undefined && to === undefined) || (year !== unknownYear && year >= (from ?? 0) && year <= (to ?? 9999));
   // A subject's own reviews are mostly too new to be cited; one that it cites once is about something else.
   const isCited = (paper: number): boolean =>
     type === 'review' && citing.size > 0 ? citing.has(paper) || counts[paper]! > 1 : counts[paper]! > 0;
   const candidates = identity(graph.paperCount).filter(
-    (paper) => isCited(paper) && isInYears(graph.years[paper]!) && allowed.every((some) => some.has(paper)),
+    (paper) =>
+      isCited(paper) &&
+      !leftOut.has(paper) &&
+      isInYears(graph.years[paper]!) &&
+      allowed.every((some) => some.has(paper)),
   );
   if (type !== 'review') return candidates;
   const { surveys } = await facts([...candidates]);

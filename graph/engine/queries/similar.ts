@@ -13,7 +13,7 @@ import { NumberedPapers } from '../papers/numbered-papers.ts';
 export async function similarTo(
   store: GraphStore,
   loaded: LoadedGraph,
-  { of, limit }: { readonly of: Subject; readonly limit: number },
+  { of, limit, except = [] }: { readonly of: Subject; readonly limit: number; readonly except?: readonly string[] },
 ): Promise<SimilarAnswer> {
   const { graph } = loaded;
   const topic = await subjectTopic(store, loaded, of);
@@ -21,10 +21,12 @@ export async function similarTo(
     ? [...topic.members].sort((a, b) => b[1] - a[1] || a[0] - b[0])
     : topicSeeds(graph, topic);
   const root = members[0]![0];
-  const found =
+  const leftOut = new Set(except.map((id) => graph.ids.numberOf(id)));
+  const ranked =
     members.length === 1
-      ? similarPapers(graph, root, { limit })
-      : similarToSeveral(graph, (await loaded.facts([])).contents, members, limit);
+      ? similarPapers(graph, root, { limit: limit + leftOut.size })
+      : similarToSeveral(graph, (await loaded.facts([])).contents, members, limit + leftOut.size);
+  const found = ranked.filter(({ paper }) => !leftOut.has(paper)).slice(0, limit);
   const papers = await NumberedPapers.fetch(store, loaded, [root, ...found.map(({ paper }) => paper)]);
   const all = papers.all();
   return {

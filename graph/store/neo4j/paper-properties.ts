@@ -83,6 +83,7 @@ const notes: Table<ReaderNotes> = {
   pages: long,
   words: long,
   read: list,
+  zotero: string,
 };
 
 const roles = Object.entries({ isEditor: 'editor', andOthers: 'and others', isOrganization: 'organization' });

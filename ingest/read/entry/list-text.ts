@@ -20,7 +20,7 @@ const signatures: readonly (readonly [prefix: string, what: string])[] = [
   ['\u001f\u008b', 'a gzip archive'],
   ['\u0089PNG', 'a PNG image'],
   ['\u00ff\u00d8\u00ff', 'a JPEG image'],
-  ['SQLite format 3', 'an SQLite database'],
+  ['SQLite format 3', 'an SQLite database; to read a Zotero library, start Zotero and ingest "zotero:"'],
   ['\u007fELF', 'a program'],
 ];
 

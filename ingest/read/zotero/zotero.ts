@@ -74,13 +74,17 @@ export function zoteroEntry(
   const csl = zoteroToCsl(value);
   const key = typeof csl.id === 'string' || typeof csl.id === 'number' ? ` ${csl.id}` : '';
   const notes = notesOf(itemOf(value));
-  return cslEntry(csl, {
+  const entry = cslEntry(csl, {
     ...context,
     label: `${csl.type}${key}`,
     citationKey: key.trim(),
     prose: notes === '' ? null : notes,
     ...(notes === '' ? {} : { further: { annotation: notes } }),
   });
+  // Only the reader of a running Zotero writes this field: the items of an exported file may be somebody else's.
+  const [zotero] = /^zotero:\/\/select\/(?:library|groups\/\d+)\/items\/\w+$/.exec(String(value.zoteroLink)) ?? [];
+  const details = zotero && entry.details && { ...entry.details, notes: { zotero } };
+  return details ? { ...entry, details } : entry;
 }
 
 /** Notes are HTML. */
@@ -128,7 +132,7 @@ function zoteroToCsl(value: Readonly<Record<string, unknown>>): CslLike {
     issue: item.issue ?? item.reportNumber,
     page: item.pages,
     abstract: item.abstractNote,
-    DOI: item.DOI ?? extraField(item.extra, 'DOI'),
+    DOI: item.DOI || extraField(item.extra, 'DOI'),
     PMID: extraField(item.extra, 'PMID'),
     PMCID: extraField(item.extra, 'PMCID'),
     URL: item.url,

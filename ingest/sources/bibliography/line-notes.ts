@@ -13,7 +13,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 export function readNotes(line: Fields): { notes?: ReaderNotes } {
   const { level } = line;
-  const notes = knownOnly<Required<ReaderNotes>>({
+  const notes = knownOnly<Required<Omit<ReaderNotes, 'zotero'>>>({
     adds: text(line.adds),
     addsSource: text(line.addsSource),
     topics: texts(line.topics),
