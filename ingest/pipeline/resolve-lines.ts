@@ -14,15 +14,15 @@ import { readListText } from '../read/read-list-text.ts';
 import { readReferenceLines } from '../read/text/reference-lines.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
 import { chooseId, titleId } from '../works/paper-id.ts';
+import { findMentions } from './online/find-online.ts';
 import { FoundWorks } from './online/found-works.ts';
-import { identify } from './online/identify.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';
-import { type SearchedItem, searchTitles } from './online/search-titles.ts';
+import type { SearchedItem } from './online/search-titles.ts';
 import { Stages } from './online/stages.ts';
 import { type CandidateProvider, recordCandidate, sourceCandidates } from './resolve/candidates.ts';
 import { withStoredNames } from './resolve/library-candidates.ts';
 import { askedMentions } from './resolve/resolve-list.ts';
-import { type MentionMatch, resolveMention } from './resolve/resolve-mention.ts';
+import { contradicts, type MentionMatch, resolveMention } from './resolve/resolve-mention.ts';
 
 export interface ResolveRequest {
   readonly text: string;
@@ -176,24 +176,16 @@ async function resolveOnline(
   });
   const found = new FoundWorks();
   const asking = { found, stages: new Stages(), signal };
-  const keysOf = ({ identifiers }: PaperMention) => identifierKeys(identifiers);
-  await identify(
-    open.map(({ mention }) => keysOf(mention)),
-    sources,
-    asking,
-  );
-  const isNamed = ({ title, text }: PaperMention) => title !== '' || text !== undefined;
-  const titled = open.filter(({ mention }) => isNamed(mention) && found.related(keysOf(mention)).length === 0);
-  const onProgress = (done: number, total: number) => onEvent({ type: 'stage', stage: 'search', done, total });
-  const search = await searchTitles(titled, sources, asking, onProgress);
+  const { search } = await findMentions(open, { known: new Map(), sources }, asking, onEvent);
   const answers = items.map(async (item, at) => {
     const before = resolved[at]!;
     const [mention] = item.mentions;
     if (before.status === 'matched' || mention === undefined) return before;
-    const identified = found.related(keysOf(mention));
-    if (identified.length > 0) return foundOnline(item, mention, identified);
     const searched = search.matched.get(mention);
-    if (searched !== undefined) return foundOnline(item, mention, [searched]);
+    // A search was needed where the line's identifier is unknown, or that of another paper.
+    const related = found.related(identifierKeys((searched ?? mention).identifiers));
+    const records = related.filter((record) => searched || !contradicts(mention, recordCandidate(record)));
+    if (records.length > 0 || searched) return foundOnline(item, mention, records.length > 0 ? records : [searched!]);
     return withSearched(before, search.searched.get(item.key));
   });
   return Promise.all(answers);

@@ -21,7 +21,7 @@ import { type Edge, type FollowOptions, followReferences } from './follow-refere
 import { FoundWorks, hasReferences } from './found-works.ts';
 import { type Asking, identify, type KeyGroup } from './identify.ts';
 import { searchedKinds } from './search-rounds.ts';
-import { type OpenMention, type SearchedItem, searchTitles } from './search-titles.ts';
+import { type OpenMention, type SearchedItem, searchTitles, type TitleSearch } from './search-titles.ts';
 import { type StageCount, Stages } from './stages.ts';
 
 export interface OnlineRequest {
@@ -76,26 +76,9 @@ export async function findOnline(
   const asking: Asking = { found, stages, signal, onFound };
   const mentions = request.items.flatMap((item) => askedMentions(item).map((mention) => ({ item, mention })));
   const stage = (name: IngestStage) => stageProgress(name, onEvent);
-  const lookUp = stage('look-up');
-  lookUp(0, 2);
-  const groups = mentions.map(({ mention }) => groupOf(mention, known.get(mention) ?? []));
   const decided = request.decided.flatMap((id) => parseIdentifier(id) ?? []).map((key) => [key]);
-  await identify([...groups, ...decided], sources, asking);
-  for (const [at, { item }] of mentions.entries()) {
-    const [record] = found.related(groups[at]!);
-    if (record !== undefined) onFound?.(item, record);
-  }
-  lookUp(1, 2);
-  const open = mentions.filter((one) => isOpen(one, known, found));
-  for (const source of sources) source.reserveFor?.(mentions.length);
-  const search = await searchTitles(open, sources, asking, stage('search'));
-  // In the order of the list, whoever was answered first.
-  const searched = open.flatMap(({ mention }) => {
-    const record = search.matched.get(mention);
-    return record === undefined ? [] : [identifierKeys(record.identifiers)];
-  });
-  await identify(searched, sources, asking);
-  lookUp(2, 2);
+  const how = { known, decided, sources, reserves: true } as const;
+  const { groups, search, searched } = await findMentions(mentions, how, asking, onEvent);
   const all = [...groups, ...decided, ...searched];
   const budget = new ExpansionBudget(request.limits);
   const own = await followWorks(all, sources, asking, { depth: request.depth, onProgress: stage('expand'), budget });
@@ -109,6 +92,40 @@ export async function findOnline(
     budget,
   });
   return { ...withEdges(own, ...citing), searched: search.searched, left: budget.left, stages: stages.counts };
+}
+
+/**
+ * Finds the records of mentions: by their identifiers, else by a search.
+ * @param how.reserves keeps a part of the sources' budgets for following references
+ */
+export async function findMentions(
+  mentions: readonly OpenMention[],
+  how: Pick<OnlineRequest, 'known' | 'sources'> & { readonly decided?: readonly KeyGroup[]; readonly reserves?: true },
+  asking: Asking,
+  onEvent: OnIngestEvent,
+): Promise<{ readonly groups: string[][]; readonly search: TitleSearch; readonly searched: KeyGroup[] }> {
+  const { known, sources, decided = [] } = how;
+  const { found, onFound } = asking;
+  const lookUp = stageProgress('look-up', onEvent);
+  lookUp(0, 2);
+  const groups = mentions.map(({ mention }) => groupOf(mention, known.get(mention) ?? []));
+  await identify([...groups, ...decided], sources, asking);
+  for (const [at, { item }] of mentions.entries()) {
+    const [record] = found.related(groups[at]!);
+    if (record !== undefined) onFound?.(item, record);
+  }
+  lookUp(1, 2);
+  const open = mentions.filter((one) => isOpen(one, known, found));
+  if (how.reserves) for (const source of sources) source.reserveFor?.(mentions.length);
+  const search = await searchTitles(open, sources, asking, stageProgress('search', onEvent));
+  // In the order of the list, whoever was answered first.
+  const searched = open.flatMap(({ mention }) => {
+    const record = search.matched.get(mention);
+    return record === undefined ? [] : [identifierKeys(record.identifiers)];
+  });
+  await identify(searched, sources, asking);
+  lookUp(2, 2);
+  return { groups, search, searched };
 }
 
 /** The records of these works, their references (older), and how they use them. */

@@ -65,3 +65,11 @@ it('a bibliography is verified against the hosts, within their limits, and the p
   const again = await hosts.checkText('thesis.bib', patched);
   expect(again.summary).toMatchObject({ confirmed: 8, differing: 0, notFound: 1 });
 });
+
+it('resolve looks lines up as an ingest does: past a wrong DOI, and with one search for equal lines', async () => {
+  const hosts = await mockHosts(papers);
+  const wrong = `E. Holm and S. Noor. ${titles[1]}. Mud Letters, 2011. doi:10.4321/ml.0`;
+  const { lines, log } = await hosts.resolve([wrong, ...Array(20).fill(titles[2])]);
+  expect(lines.map(({ paper }) => paper?.id)).toEqual(['doi:10.4321/ml.1', ...Array(20).fill('doi:10.4321/ml.2')]);
+  expect(log.length).toBeLessThan(15);
+});

@@ -1,6 +1,7 @@
 /** Mock hosts over a few papers, and a home into which lists are ingested from them. Both end with the test. */
 import { onTestFinished } from 'vitest';
 import { checkGiven, checkList } from '../../../../../ingest/pipeline/check/check-list.ts';
+import { resolveLines } from '../../../../../ingest/pipeline/resolve-lines.ts';
 import { networkTransport } from '../../../../../ingest/sources/http/transport.ts';
 import { openSources } from '../../../../../ingest/sources/registry.ts';
 import { buildCorpus, type Entry } from '../../../../standin/corpus/corpus.ts';
@@ -33,19 +34,28 @@ export async function mockHosts(entries: readonly Entry[], options: Partial<Stan
     };
   }
 
+  function open() {
+    const settings = Object.entries(mock.urls).map(([source, url]) => [source, { url, key: null }]);
+    return openSources(
+      { home, mailto: null, sources: Object.fromEntries(settings), version: '0.0.0' },
+      { clock, transport: clock.holding(networkTransport()), random: () => 0.5 },
+    );
+  }
+
   return {
     ingest,
+    resolve: async (lines) => {
+      const { sources, close } = open();
+      const request = { text: lines.join('\n'), name: 'lines.txt', library: null, sources };
+      return { ...(await resolveLines(request).finally(close)), log: mock.log };
+    },
     check: async () => {
       const [{ id }] = store.library.lists.all();
       return (await checkList(store, { list: id, sources: [], links: null })).findings;
     },
     /** Checks a text as `stemma check` does, storing nothing. */
     checkText: async (name, text) => {
-      const settings = Object.entries(mock.urls).map(([source, url]) => [source, { url, key: null }]);
-      const { sources, close } = openSources(
-        { home, mailto: null, sources: Object.fromEntries(settings), version: '0.0.0' },
-        { clock, transport: clock.holding(networkTransport()), random: () => 0.5 },
-      );
+      const { sources, close } = open();
       const request = { lists: [{ origin: `/lists/${name}`, name, text }], collections: [], sources };
       const [{ report }] = await checkGiven(store, request, { sources, links: null }).finally(close);
       return { ...report, log: mock.log, stored: store.library.size() };
