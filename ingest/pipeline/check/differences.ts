@@ -119,8 +119,9 @@ function compareAuthors({ mention, records }: Case): Difference | undefined {
       const isShort = isWhole && lacking.length > 0 && authors.length < names.length;
       // Old records often have the first author only, and long lists are cut.
       const isComplete = names.length > 1 && names.length < longAuthorList && !hasUnnamed(one.authors);
+      const isLonger = isWhole && authors.length > names.length;
       const isMisread = record === undefined && isPrinted(names[0]!) && foreign.length === authors.length;
-      const isWrong = foreign.length === 0 ? isShort : !isMisread && (lacking.length > 0 || (isWhole && isComplete));
+      const isWrong = foreign.length === 0 ? isShort : !isMisread && (lacking.length > 0 || (isComplete && isLonger));
       return { one, names, foreign, lacking, isWrong };
     });
   const isStated = record !== undefined || (mention.certainty !== 'guess' && text !== '');

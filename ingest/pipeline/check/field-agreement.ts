@@ -28,7 +28,7 @@ function wordsOf(title: string): string[] {
   const numerals = new Set(titleNumerals(normalized).map(({ at }) => at));
   return normalized
     .split(' ')
-    .filter((word, at) => /^[a-z]{2,}$/.test(word) && !numerals.has(at) && !/^(?:an|the|and|vs|versus)$/.test(word))
+    .filter((word, at) => /^[a-z]{2,}$/.test(word) && !numerals.has(at) && !/^(?:an|the|and|vs|versus|plus)$/.test(word))
     .map((word) => singular(americanSpelling(word)));
 }
 
@@ -82,7 +82,7 @@ const irregularNames: readonly (readonly [RegExp, RegExp])[] = [
 export function mayBeSameVenue(a: string, b: string): boolean {
   const [one, other] = [toVenue(a), toVenue(b)];
   if (one === null || other === null) return true;
-  if (areSisterJournals(one, other)) return false;
+  if (!/[-(:,]/.test(a + b) && areSisterJournals(one, other)) return false;
   if (areSameVenue({ ...one, isPeriodical: other.isPeriodical }, other)) return true;
   const isIrregular = (short: string, long: string) =>
     irregularNames.some(([name, words]) => name.test(fold(short)) && words.test(fold(long)));
@@ -94,7 +94,7 @@ function areSisterJournals(...venues: [Venue, Venue]): boolean {
   const isPlain = ({ acronyms, allWords }: Venue) =>
     acronyms.length === 0 && !allWords.some((word) => /^(?:proc|conf|symp|workshop|\d)/.test(word));
   const telling = ({ words }: Venue) =>
-    words.filter((word) => !/^(?:j|journal|magazine|ed|edition|f[uü]r|de[rs]?|et)$/.test(word));
+    words.filter((word) => !/^(?:j|journal|magazine|reports|into|ed|edition|f[uü]r|de[rs]?|et)$/.test(word));
   const [shorter, longer] = venues.map(telling).sort((x, y) => x.length - y.length) as [string[], string[]];
   const isWithin = shorter.every((word) => longer.includes(word));
   return venues.every(isPlain) && isWithin && longer.length === shorter.length + 1 && longer.length <= 3;
