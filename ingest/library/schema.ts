@@ -160,11 +160,15 @@ const packedBodies = () => {};
 
 const saved = 'CREATE TABLE saved (kind TEXT NOT NULL, key TEXT NOT NULL, body TEXT NOT NULL, PRIMARY KEY (kind, key))';
 
-/** The next change merges these again: entries of bibliographies that have another title than a source or import of their work. */
+/**
+ * The next change merges these again: entries of bibliographies that lost their DOI to another, or have another title than a source
+ * or import of their work. Imported papers that a stub hid are shown again.
+ */
 const noteBorrowedIdentifiers = `
 INSERT INTO stale_forms (form) SELECT f.n FROM source_records AS r CROSS JOIN forms AS f ON f.record = r.n
     CROSS JOIN works AS w ON w.n = f.work
-  WHERE r.source = 'list' AND iif(json_valid(r.body), r.body ->> 'identifiers' <> '{}' AND EXISTS (
+  WHERE r.source = 'list' AND iif(json_valid(r.body), r.body ->> '$.identifiers.doi' IS NOT NULL AND w.id GLOB 'title:*'
+    OR r.body ->> 'identifiers' <> '{}' AND EXISTS (
     SELECT 1 FROM (
       SELECT o.body FROM forms AS own CROSS JOIN source_records AS o ON o.n = own.record
         WHERE own.work = w.n AND o.source <> 'list'
@@ -172,6 +176,9 @@ INSERT INTO stale_forms (form) SELECT f.n FROM source_records AS r CROSS JOIN fo
         WHERE id IN (SELECT w.id UNION ALL SELECT alias FROM work_aliases WHERE work = w.n)
     ) WHERE iif(json_valid(body), lower(body ->> 'title') <> lower(r.body ->> 'title'), false)), false)
   ORDER BY f.component;
+UPDATE library_state SET change = change + 1 WHERE EXISTS (SELECT 1 FROM works JOIN imported_papers USING (id) WHERE stub);
+INSERT OR REPLACE INTO changed_papers
+  SELECT id, (SELECT change FROM library_state) FROM works JOIN imported_papers USING (id) WHERE stub;
 `;
 
 /** `compared`: the upgrade is complete, and has replaced the key. */

@@ -5,7 +5,7 @@
 import { groupBy } from '../../graph/model/group-by.ts';
 import { identifierKeys } from '../../graph/model/identifiers.ts';
 import type { PaperType, PrintDetails, StoredPaper } from '../../graph/model/paper.ts';
-import { authorNames, isFromSource, listSource, recordKeys } from '../evidence.ts';
+import { authorNames, isFromSource, listSource, recordKeys, type SourceRecord } from '../evidence.ts';
 import { type Comparable, compareDescriptions, toComparable } from './compare.ts';
 import type { Form } from './forms.ts';
 import { ownedOnly } from './paper-id.ts';
@@ -73,9 +73,9 @@ export function withoutBorrowed(forms: readonly Form[], findImported?: FindImpor
   const imported = findImported?.(claims.flatMap(({ idKeys }) => idKeys));
   const recorded = groupBy(
     forms.flatMap(({ comparable, record }) =>
-      record === undefined || !isFromSource(record)
+      record === undefined || !(isFromSource(record) || isFromDatabase(record))
         ? []
-        : recordKeys(record).map((key) => ({ key, comparable, type: record.type, print: record.print })),
+        : recordKeys(record).map((key) => ({ key, comparable, type: record.type, print: record.print, record })),
     ),
     ({ key }) => key,
   );
@@ -84,7 +84,10 @@ export function withoutBorrowed(forms: readonly Form[], findImported?: FindImpor
     const { comparable, record } = form;
     const entry = { comparable, type: record?.type, print: record?.print };
     const borrowed = form.idKeys.filter((key) => {
-      const [own = [], paper] = [recorded.get(key), imported?.get(key)];
+      const paper = imported?.get(key);
+      const own = (recorded.get(key) ?? []).filter(
+        (one) => isFromSource(one.record) || !record || !isFromDatabase(record),
+      );
       // Chapters carry the DOI of their book; `areParts` keeps them apart.
       if (own.length > 0 && (record === undefined || own.some((book) => isChapterOf(entry, book)))) return false;
       const witnesses = paper === undefined ? own : [...own, paper];
@@ -96,6 +99,11 @@ export function withoutBorrowed(forms: readonly Form[], findImported?: FindImpor
     believed.set(form, { ...form, identifiers, idKeys: identifierKeys(identifiers), ...kept });
   }
   return believed;
+}
+
+/** A record of the user's that has references comes from a database, which knows its DOI better than a typed entry does. */
+export function isFromDatabase({ source, referencesStatus, type }: SourceRecord): boolean {
+  return source === listSource && referencesStatus !== 'unknown' && type !== 'chapter';
 }
 
 export function isChapterOf(entry: Pick<Described, 'type'>, record: Pick<Described, 'type'>): boolean {

@@ -49,6 +49,15 @@ export class PaperEvidence {
   #findPresent(ids: readonly string[]): Map<string, StoredPaper> {
     const works = this.#works.find(ids);
     const found = new Map([...works].map(([id, { paper }]) => [id, paper]));
+    // An import describes a paper better than the lines and references that name it.
+    const described = this.#imports.described(
+      [...found.values()].flatMap(({ id, status }) => (status === 'stub' ? id : [])),
+    );
+    for (const [asked, stub] of described.size === 0 ? [] : found) {
+      if (!described.has(stub.id)) continue;
+      const { source: _, ...paper } = described.get(stub.id)!;
+      found.set(asked, { ...paper, identifiers: { ...stub.identifiers, ...paper.identifiers } });
+    }
     const others = this.#imports.find(ids.filter((id) => !found.has(id)));
     for (const [id, paper] of others) found.set(id, paper);
     return found;

@@ -28,7 +28,9 @@ function wordsOf(title: string): string[] {
   const numerals = new Set(titleNumerals(normalized).map(({ at }) => at));
   return normalized
     .split(' ')
-    .filter((word, at) => /^[a-z]{2,}$/.test(word) && !numerals.has(at) && !/^(?:an|the|and|vs|versus|plus)$/.test(word))
+    .filter(
+      (word, at) => /^[a-z]{2,}$/.test(word) && !numerals.has(at) && !/^(?:an|the|and|vs|versus|plus)$/.test(word),
+    )
     .map((word) => singular(americanSpelling(word)));
 }
 

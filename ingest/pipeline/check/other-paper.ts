@@ -3,9 +3,10 @@
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
+import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
-import { toDescribed } from '../../works/borrowed-identifiers.ts';
+import { isFromDatabase, toDescribed } from '../../works/borrowed-identifiers.ts';
 import { contradicts } from '../resolve/resolve-mention.ts';
 import { type Witness, witnessesOf } from './witnesses.ts';
 
@@ -17,10 +18,10 @@ interface Borrowed {
 }
 
 /** The first identifier of a mention that all its records contradict. */
-export function borrowedBy(library: Library, mention: PaperMention): Borrowed | undefined {
+export function borrowedBy(library: Library, mention: PaperMention, ownersOf = witnessesOf): Borrowed | undefined {
   for (const [key, paper] of library.papers.find(identifierKeys(mention.identifiers))) {
     if (paper.title === mention.title) continue;
-    const owners = witnessesOf(library, paper);
+    const owners = ownersOf(library, paper);
     const isBorrowed = owners.length > 0 && owners.every((owner) => contradicts(mention, toDescribed(owner)));
     if (isBorrowed) return { key, paper: paper.id, owner: owners[0]! };
   }
@@ -28,7 +29,7 @@ export function borrowedBy(library: Library, mention: PaperMention): Borrowed | 
 }
 
 export function leadsTo({ key, owner }: Borrowed): string {
-  return `${key} leads to "${shorten(owner.title, 80)}" (${owner.source})`;
+  return `${key} leads to "${shorten(owner.title, 80)}" (${owner.source === listSource ? 'another of your files' : owner.source})`;
 }
 
 /** For the report of an ingest. */
@@ -38,9 +39,13 @@ export function otherPaperWarnings(
   entries: readonly StoredEntry[],
 ): string[] {
   const itemOf = new Map(items.map((item) => [item.key, item]));
+  const ownersOf: typeof witnessesOf = (_, paper) => {
+    const witnesses = witnessesOf(library, paper);
+    return witnesses.length > 0 ? witnesses : library.papers.recordsOf(paper.id).filter(isFromDatabase);
+  };
   return entries.flatMap(({ key, line, decidedBy, papers }) => {
     const [mention, another] = itemOf.get(key)?.mentions ?? [];
-    const borrowed = mention && !another && decidedBy === 'rule' ? borrowedBy(library, mention) : undefined;
+    const borrowed = mention && !another && decidedBy === 'rule' ? borrowedBy(library, mention, ownersOf) : undefined;
     if (borrowed === undefined) return [];
     const outcome = papers.includes(borrowed.paper) ? '' : '; the two are kept apart';
     return `line ${line} says "${shorten(mention!.title, 60)}", but ${leadsTo(borrowed)}${outcome}.`;

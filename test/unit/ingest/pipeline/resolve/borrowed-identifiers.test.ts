@@ -10,6 +10,18 @@ import { mockHosts, study } from '../online/mock-hosts.ts';
 const paxos = '10.1145/279227.279229';
 const generals = '10.1145/357172.357176';
 const clocks = 'Time, Clocks, and the Ordering of Events in a Distributed System';
+const savedRecords = `FN Clarivate Analytics Web of Science
+VR 1.0
+PT J
+AU Berg, A
+TI Salt wedges in tidal rivers
+SO MUD LETTERS
+CR Holm E, 2004, OIKOS, V106, P1
+PY 2011
+DI 10.4321/ml.4.1
+ER
+
+EF`;
 
 function add(stores, name, text, sources = []) {
   return ingest(stores, { lists: [{ origin: `/lists/${name}`, name, text }], collections: [], sources });
@@ -22,6 +34,11 @@ const origins = {
     add: (stores) =>
       importSnapshot(stores, [fileURLToPath(new URL('../../../../fixtures/openalex-work.jsonl', import.meta.url))], {}),
   },
+  export: {
+    doi: '10.4321/ml.4.1',
+    title: 'Salt wedges in tidal rivers',
+    add: (stores) => add(stores, 'savedrecs.txt', savedRecords),
+  },
   source: {
     doi: paxos,
     title: 'The part-time parliament',
@@ -32,9 +49,11 @@ const origins = {
 it.each([
   ['import', 'before'],
   ['import', 'after'],
+  ['export', 'before'],
+  ['export', 'after'],
   ['source', 'before'],
   ['source', 'after'],
-])('an entry with a wrong DOI leaves alone the paper of an %s that comes %s it', async (origin, order) => {
+])('an entry with a wrong DOI leaves alone the paper of the %s that comes %s it', async (origin, order) => {
   const { doi, title, add: addPaper } = origins[origin];
   const stores = await temporaryStores();
   const text = `@inproceedings{noor, title={Oyster reefs as living breakwaters}, author={Noor, Samir}, year=2019, doi={${doi}}}`;
@@ -57,6 +76,14 @@ it.each([
   const stores = await temporaryStores();
   const { lists } = await add(stores, name, text, [smallBibliography()]);
   expect(stores.library.lists.find(lists[0].id).entries[0].papers).toEqual(['doi:10.1145/359545.359563']);
+});
+
+it('the text of a link does not replace the title of an imported paper', async () => {
+  const { doi, title, add: addPaper } = origins.import;
+  const stores = await temporaryStores();
+  await addPaper(stores);
+  await add(stores, 'mine.md', `- [Oysters](https://doi.org/${doi})`);
+  expect((await stores.graph.papers([`doi:${doi}`])).get(`doi:${doi}`)).toMatchObject({ title, status: 'full' });
 });
 
 it('the sources are asked for the title of an entry with a wrong DOI', async () => {
