@@ -27,10 +27,11 @@ export async function repeatedWork(checkout: string, home: string): Promise<Reco
   await served(main, 'serve', home, async (get, server) => {
     await openPage(get);
     const { items } = await get<{ items: { paper: { id: string } }[] }>(`/api/most-cited?limit=${treeCount}`);
-    for (const times of [first, again]) {
+    // With another limit, because the server keeps whole responses by their URL.
+    for (const [at, times] of [first, again].entries()) {
       for (const { paper } of items) {
         const before = await cpuOf(server);
-        await get(`/api/stemma?direction=descendants&id=${encodeURIComponent(paper.id)}`);
+        await get(`/api/stemma?direction=descendants&limit=${90 + at}&id=${encodeURIComponent(paper.id)}`);
         times.push((await cpuOf(server)) - before);
       }
     }

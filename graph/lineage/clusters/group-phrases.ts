@@ -84,13 +84,13 @@ function offersOf({ spelling, texts }: CandidatePhrase, fit: PhraseFit, { outsid
   });
 }
 
-/** The share of an offer's fit that the chosen phrases of its group do not have. */
+/** The share of an offer's fit that the chosen phrases of its group do not have; 0 if it adds a single paper. */
 function newShare({ members, group }: Offer, chosen: readonly Offer[]): number {
   const own = Array.from(members[group]!);
   const gains = own.map((fit, at) =>
     Math.max(0, fit - Math.max(0, ...chosen.map((other) => other.members[group]![at]!))),
   );
-  return sum(gains) / sum(own);
+  return chosen.length > 0 && gains.filter((gain) => gain > 0).length < 2 ? 0 : sum(gains) / sum(own);
 }
 
 /** Whether one name has all words of the other, or nearly: "language models" and "large language models", "gene" and "genome editing". */

@@ -22,25 +22,26 @@ interface Use {
   readonly text: PaperText;
 }
 
-/** A name is in at least two texts of its group. The most frequent of each group are measured. */
-const proposed = { minTexts: 2, perGroup: 25 } as const;
+/** A name is in at least two texts of its group, unless there are few texts in all. The most frequent are measured. */
+const proposed = { fewTexts: 40, perGroup: 25 } as const;
 /** A term is a piece of a longer one if it seldom ends a noun phrase ("mental") or mostly follows one word ("Trade Center"). */
 const whole = { minLast: 0.4, maxAfterOneWord: 0.7 } as const;
 
 export function candidatePhrases(groups: readonly (readonly PaperText[])[]): CandidatePhrase[] {
+  const minTexts = groups.flat().length < proposed.fewTexts ? 1 : 2;
   const uses = groups.flatMap((texts, group) =>
     texts.flatMap((text) =>
       [text.title, ...(text.keywords ?? [])].flatMap(phrasesOf).map((phrase): Use => ({ phrase, group, text })),
     ),
   );
   const phrases = [...groupBy(uses, ({ phrase }) => phrase.key)]
-    .filter(([, own]) => own.length >= proposed.minTexts && isWhole(own))
+    .filter(([, own]) => own.length >= minTexts && isWhole(own))
     .map(([key, own]) => ({ spelling: usualSpelling(own), stems: key.split(' '), texts: textsOf(own) }))
     .filter(({ spelling }) => isName(spelling));
   const best = groups.flatMap((_, group) => {
     const count = ({ texts }: CandidatePhrase): number => texts.get(group)?.size ?? 0;
     return phrases
-      .filter((phrase) => count(phrase) >= proposed.minTexts)
+      .filter((phrase) => count(phrase) >= minTexts)
       .sort((a, b) => count(b) * b.stems.length - count(a) * a.stems.length || (a.spelling < b.spelling ? -1 : 1))
       .slice(0, proposed.perGroup);
   });

@@ -36,7 +36,7 @@ export function phraseFits(
 ): PhraseFit[] {
   const citers = new Map(groups.flat().map((paper) => [paper, citersOf(graph, paper).subarray(0, maxCiters)]));
   const wanted = new Set([...citers].flatMap(([paper, own]) => [paper, ...own]));
-  const longForm = memoize((word) => (/\p{Lu}{2}/u.test(word) && longFormOf(texts, fold(word))?.join(' ')) || word);
+  const longForm = longFormsIn(texts);
   const spelledOut = phrases.map((phrase) => phrase.replace(/[\p{L}\d]+/gu, (word) => longForm(word)));
   const stems = spelledOut.map((phrase) => topicWords(phrase).map(stem));
   // An acronym and its long form each fit wherever the other does.
@@ -65,6 +65,15 @@ export function phraseFits(
     inField: fit / records,
     usage: Math.min(1, titles / inTitles.count) * Math.min(1, titles / (papers || 1) / inTitles.share),
   }));
+}
+
+const longForms = new WeakMap<PaperTexts, (word: string) => string>();
+
+/** Spells out an acronym and leaves other words alone. Each look-up passes over all texts, so the results are kept. */
+function longFormsIn(texts: PaperTexts): (word: string) => string {
+  const spellOut = (word: string) => (/\p{Lu}{2}/u.test(word) && longFormOf(texts, fold(word))?.join(' ')) || word;
+  if (!longForms.has(texts)) longForms.set(texts, memoize(spellOut));
+  return longForms.get(texts)!;
 }
 
 /** Finds all phrases, each in any of its forms, in one pass over the texts. */

@@ -18,7 +18,7 @@ type TopicFacts = Pick<PaperFacts, 'topics'>;
 const debug = debuglog('stemma-names');
 
 const maxTerms = 3;
-/** Curated topics are added to a name until they cover this share of its papers. */
+/** Topics are added to a name until they cover this share of its papers. */
 const minCovered = 0.6;
 /** A large group is named from an even sample of this size. */
 const maxMeasured = 250;
@@ -38,7 +38,7 @@ export interface NamingOptions {
   readonly proposing?: number;
 }
 
-/** Returns the terms of each group, best first: curated topics, else phrases of titles and keywords. A group may get none. */
+/** Returns the terms of each group, best first: curated topics, else phrases of its texts, else other topics, else none. */
 export async function groupNames(
   store: GraphStore,
   { graph }: LoadedGraph,
@@ -61,8 +61,8 @@ export async function groupNames(
   const shareInAll = (topic: number): number => everywhere.get(topic)! / recorded.flat().length;
   const taken = new Set<string>();
   return recorded.map((members, group) => {
-    const curated = areCurated(facts, members) ? coveringTopics(facts, members, shareInAll) : [];
-    const topics = (curated.length <= limit ? curated : []).map((topic) => ({
+    const covering = coveringTopics(facts, members, shareInAll);
+    const topics = (covering.length <= limit ? covering : []).map((topic) => ({
       term: writtenName(facts.topics, topic),
       score: topicCounts(facts, members).get(topic)! / members.length,
       fit: (paper: number) => Number(topicsOf(facts, paper).includes(topic)),
@@ -72,7 +72,11 @@ export async function groupNames(
       term: withProperNames(spelling, texts[group]!),
       fit: (paper: number) => (places.has(paper) ? fits[places.get(paper)!.group]![places.get(paper)!.at]! : 0),
     }));
-    const free = [topics, own].map((each) => each.filter(({ term }) => !taken.has(term.toLowerCase())));
+    // A classifier's topics are often too wide, or homonyms, which it marks with brackets: "Black hole (networking)".
+    const choices = areCurated(facts, members)
+      ? [topics, own]
+      : [own, topics.filter(({ term }) => !term.includes('('))];
+    const free = choices.map((each) => each.filter(({ term }) => !taken.has(term.toLowerCase())));
     const name = free.find(({ length }) => length > 0) ?? [];
     if (name[0] !== undefined) taken.add(name[0].term.toLowerCase());
     return name;
