@@ -51,6 +51,7 @@ export async function* pageCosts(): AsyncGenerator<PageCost> {
     const network = await mouseCosts(browser, `${url}?view=network&`, 300);
     yield { what: 'one mouse move over this network', ms: network.move, goal: '16' };
     yield { what: 'a frame while dragging it', ms: network.frame, goal: '16' };
+    yield { what: 'a frame while scrolling a list of 5000 papers', ms: await scrolling(browser, url), goal: '16' };
     for (const { papers, ...goals } of sizes) {
       const { move, frame } = await mouseCosts(browser, `${url}?`, papers);
       yield { what: `one mouse move over ${papers} papers`, ms: move, goal: goals.move };
@@ -93,6 +94,30 @@ async function switchingToNetwork(browser: Browser, url: string): Promise<number
     await page.locator('.map[data-drawn*="network"]').waitFor({ timeout: 60_000 });
     await page.evaluate(() => new Promise<void>((done) => requestAnimationFrame(() => setTimeout(done))));
     return ((await taskSeconds(client)) - before) * 1000;
+  } finally {
+    await page.close();
+  }
+}
+
+/** Scrolls the list of all papers to its end, 600 pixels a frame; the mean CPU of a frame, with drawing the new rows. */
+async function scrolling(browser: Browser, url: string): Promise<number> {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  try {
+    await withPapers(page, 5000);
+    await page.goto(`${url}?list=`);
+    await page.locator('.paper-list li').first().waitFor({ timeout: 60_000 });
+    const client = await page.context().newCDPSession(page);
+    await client.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const before = await taskSeconds(client);
+    const frames = await page.locator('.column').evaluate(async (list) => {
+      let count = 0;
+      for (; list.scrollTop + list.clientHeight < list.scrollHeight - 1; count++) {
+        list.scrollTop += 600;
+        await new Promise(requestAnimationFrame);
+      }
+      return count;
+    });
+    return (((await taskSeconds(client)) - before) * 1000) / frames;
   } finally {
     await page.close();
   }

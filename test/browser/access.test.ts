@@ -57,6 +57,14 @@ for (const [width, height] of [
         await picture(page, `${state.replaceAll(' ', '-')}-${width}`);
         const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
         expect(overflow).toBeLessThanOrEqual(0);
+        const [header, view] = await Promise.all(
+          ['.view-tabs', '.view'].map((part) => page.locator(part).boundingBox()),
+        );
+        expect(header!.y + header!.height, 'the tabs end above the answer').toBeLessThanOrEqual(view!.y);
+        const titles = await page
+          .locator('.paper-title')
+          .evaluateAll((all) => all.slice(0, 5).map((each) => each.clientWidth));
+        for (const room of titles) expect(room, 'room for a title').toBeGreaterThan(250);
         // At 1024 pixels the page has the parts that it has at 1440.
         if (width < 700) expect(await violations(page)).toEqual([]);
       });

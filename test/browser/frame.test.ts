@@ -73,11 +73,19 @@ test('the filter and the order decide what is selected and downloaded', async ({
   await expect(tray(page)).toContainText(`${years.length} selected`);
 });
 
-test('a long list draws more rows as it is scrolled', async ({ page }) => {
+test('a long list draws the rows near the window, and the keys reach all of them', async ({ page, request }) => {
+  const { papers } = await (await request.get('/api/field?limit=3000')).json();
   await open(page, '/?list=');
-  const first = await rows(page).count();
-  await page.getByText(/^\d+ more$/).scrollIntoViewIfNeeded();
-  await expect.poll(() => rows(page).count()).toBeGreaterThan(first);
+  await expect(column(page)).toContainText(`${papers.length} papers.`);
+  expect(await rows(page).count()).toBeLessThan(200);
+  const seen = new Set<string>();
+  await expect(async () => {
+    for (const id of await idsOfRows(page)) seen.add(id);
+    await column(page).evaluate((list) => list.scrollTo(0, (list.scrollTop + 1800) % list.scrollHeight));
+    expect(seen.size).toBe(papers.length);
+  }).toPass({ intervals: [100], timeout: 40_000 });
+  await rows(page).first().locator('.paper-row').press('End');
+  await expect(rows(page).last().locator('.paper-row')).toBeFocused();
 });
 
 test('the selection survives Back and a reload', async ({ page }) => {

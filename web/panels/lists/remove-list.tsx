@@ -20,10 +20,8 @@ export function RemoveList({ id }: { readonly id: string }) {
       </p>
     </ChangeForm>
   ) : (
-    <p>
-      <button type="button" class="link-button" onClick={toggle}>
-        Remove this list
-      </button>
-    </p>
+    <button type="button" class="link-button" onClick={toggle}>
+      Remove this list
+    </button>
   );
 }

@@ -4,10 +4,9 @@
  */
 import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { pictureLabel, pictureTitle, starsTell } from '../../../graph/layout/picture-labels.ts';
 import { citationsWorldwide } from '../../../graph/model/coverage.ts';
-import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Explorer } from '../../state/explorer.ts';
@@ -30,62 +29,71 @@ export interface ListedPaper {
   readonly end?: (tabIndex: number) => ComponentChildren;
 }
 
-/** More rows are drawn as the reader scrolls: thousands at once would take seconds. */
-const drawnAtOnce = 100;
+/** The first rows are always drawn, the others in blocks while they are near the window: thousands would scroll in jerks. */
+const [firstRows, blockRows] = [100, 20];
+/** In pixels, until a block has been drawn. */
+const rowHeight = 48;
 
 export function PaperList({ papers, label }: { readonly papers: readonly ListedPaper[]; readonly label: string }) {
   const explorer = useExplorer();
-  const list = useRef<HTMLUListElement>(null);
-  const more = useRef<HTMLParagraphElement>(null);
-  const drawn = useSignal(drawnAtOnce);
+  const list = useRef<HTMLDivElement>(null);
   const current = useSignal<string | null>(null);
-  useEffect(() => {
-    drawn.value = drawnAtOnce;
-  }, [papers[0]?.paper.id, papers.length]);
-  useEffect(() => {
-    if (more.current === null) return undefined;
-    const observer = new IntersectionObserver(([entry]) => {
-      if (entry!.isIntersecting) drawn.value += drawnAtOnce;
-    });
-    observer.observe(more.current);
-    return () => observer.disconnect();
-  }, [drawn.value, papers]);
   // By hand: hundreds of rows need not be drawn anew for one that changes.
   useSignalEffect(() => {
     const row = list.current?.querySelector(`[data-paper="${CSS.escape(explorer.hovered.value ?? '')}"]`);
     row?.classList.add('is-pointed');
     return () => row?.classList.remove('is-pointed');
   });
-  const shown = papers.slice(0, drawn.value);
-  const tabStop = shown.find(({ paper }) => paper.id === current.value) ?? shown[0];
+  const tabStop = papers.find(({ paper }) => paper.id === current.value) ?? papers[0];
   const hasStars = starsTell(papers.map(({ paper, isListed }) => ({ paper, listed: isListed })));
-  return (
-    <>
-      <ul
-        ref={list}
-        class="paper-list"
-        aria-label={label}
-        onKeyDown={(event) => onListKey(event, explorer)}
-        onFocusIn={({ target }) => {
-          current.value = (target as Element).closest('li')!.dataset.paper!;
-        }}
-      >
-        {shown.map((each) => (
-          <Row
-            key={each.paper.id}
-            {...each}
-            isListed={hasStars && each.isListed === true}
-            tabIndex={each === tabStop ? 0 : -1}
-          />
-        ))}
-      </ul>
-      {papers.length > shown.length && (
-        <p ref={more} class="more muted">
-          {printNumber(papers.length - shown.length)} more
-        </p>
-      )}
-    </>
+  const blocks = [papers.slice(0, firstRows)];
+  for (let at = firstRows; at < papers.length; at += blockRows) blocks.push(papers.slice(at, at + blockRows));
+  const draw = (rows: readonly ListedPaper[]) => (
+    <ul
+      class="paper-list"
+      aria-label={label}
+      onKeyDown={(event) => onListKey(event, explorer)}
+      onFocusIn={({ target }) => {
+        current.value = (target as Element).closest('li')!.dataset.paper!;
+      }}
+    >
+      {rows.map((each) => (
+        <Row
+          key={each.paper.id}
+          {...each}
+          isListed={hasStars && each.isListed === true}
+          tabIndex={each === tabStop ? 0 : -1}
+        />
+      ))}
+    </ul>
   );
+  // Home, End and the focus need their rows wherever the list is scrolled.
+  const isKept = (at: number): boolean => at === 0 || at === blocks.length - 1 || blocks[at]!.includes(tabStop!);
+  return (
+    <div ref={list} class="rows">
+      {blocks.map((rows, at) => (
+        <Block key={at} isKept={isKept(at)} draw={() => draw(rows)} />
+      ))}
+    </div>
+  );
+}
+
+/** Far from the window it is an empty box of the same height. */
+function Block({ isKept, draw }: { readonly isKept: boolean; draw(): ComponentChildren }) {
+  const box = useRef<HTMLDivElement>(null);
+  const [height, setHeight] = useState<number | null>(blockRows * rowHeight);
+  useEffect(() => {
+    const observer = new IntersectionObserver(
+      (entries) =>
+        setHeight(
+          entries.at(-1)!.isIntersecting ? null : entries.at(-1)!.boundingClientRect.height || blockRows * rowHeight,
+        ),
+      { root: box.current!.closest(isPhone() ? '.shell' : '.column'), rootMargin: '100% 0px' },
+    );
+    observer.observe(box.current!);
+    return () => observer.disconnect();
+  }, []);
+  return <div ref={box}>{isKept || height === null ? draw() : <div style={{ height: `${height}px` }} />}</div>;
 }
 
 /** On a phone the pane covers the list, so it cannot follow the rows. */

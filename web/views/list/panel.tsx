@@ -50,7 +50,7 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
       <Heading tools={collection !== '' && <EditCollection key={collection} name={collection} />}>{name}</Heading>
       <OtherLists question={question} />
       <Opening of={answer} />
-      <p class="button-row list-actions">
+      <div class="button-row list-actions">
         {topic !== null && (
           <Ask class="button" to={planOf(topic)}>
             What to read first
@@ -68,8 +68,8 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
         )}
         {ids.length > 0 && isByLine && <CopyBibtex ids={ids} />}
         {ids.length > 0 && isByLine && <SelectAll ids={ids} />}
-      </p>
-      {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}
+        {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}
+      </div>
       {readingList !== null && (
         <Tabs
           label="Show the list as"
@@ -97,11 +97,16 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
       {system !== null && systems.length > 0 && <h3>Built on it</h3>}
       {systems.length > 0 && <SystemList systems={systems} />}
       {!isByLine && ids.length === 0 && systems.length === 0 && system === null && (
-        <p class="empty muted">
-          {isSavedList(question)
-            ? 'None yet. Open a paper in any answer to save it, write a note or mark it as read. Tick several to save them at once.'
-            : 'Nothing in this graph.'}
-        </p>
+        <div class="empty">
+          <p>
+            {isSavedList(question)
+              ? 'None yet. Open a paper in any answer to save it, write a note or mark it as read. Tick several to save them at once.'
+              : 'Nothing in this graph.'}
+          </p>
+          <Ask class="button is-main" to={listOf('everything')}>
+            Go through all papers
+          </Ask>
+        </div>
       )}
       {total > ids.length && (
         <p class="answer-size muted">

@@ -1,5 +1,5 @@
 /** The most cited works as a ranking, with its length and kind of work to choose. */
-import { countedAmong } from '../../../graph/model/coverage.ts';
+import { citationsWorldwide, countedAmong } from '../../../graph/model/coverage.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { ThinTopic } from '../../panels/growing/gaps.tsx';
@@ -29,7 +29,10 @@ export function MostCitedPanel({ question, answer }: Shown<MostCitedQuestion, Mo
   const { from, to, ...ofAnyYear } = question;
   const title = mostCitedKind.title(question, answer);
   const limits = [...new Set([10, 20, 50, 100, maxWorks, question.limit])].sort((a, b) => a - b);
-  const papers = ranking.items.map(({ paper, citedBy }) => ({ paper, says: `cited by ${printNumber(citedBy)} here` }));
+  const papers = ranking.items.map(({ paper, citedBy }) => ({
+    paper,
+    says: citedBy === citationsWorldwide(paper) ? null : `cited by ${printNumber(citedBy)} here`,
+  }));
   return (
     <>
       <ThinTopic subject={ranking.of} />
