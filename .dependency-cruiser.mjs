@@ -46,7 +46,7 @@ export default {
       'questions-are-pure',
       '^graph/questions/',
       '.',
-      'A grammar reads text; what names mean is asked of whoever knows the graph.',
+      'The reader takes a text and a model; what names mean is asked of whoever knows the graph.',
       '^graph/(questions|answers|model)/',
     ),
     border(

@@ -89,6 +89,7 @@ export {
 export { onlyBeside, type PrerequisiteFacts, reasonsInWords, restsOn, treeCount } from './model/reasons-in-words.ts';
 export { shorten } from './model/shorten.ts';
 export type { System } from './model/system.ts';
+export { formatAskedFor } from './questions/qualifiers.ts';
 export type {
   ApplyResult,
   ChangeCounts,

@@ -7,7 +7,7 @@ import { bibtexWarnings, transliterated } from '../../graph/export/bibtex-report
 import { parseExportFormat } from '../../graph/export/export-formats.ts';
 import { exportPapers } from '../../graph/export/export-papers.ts';
 import { exportSelection, type Selection, selectedEntries } from '../../graph/export/export-selection.ts';
-import { isStemmaError, StemmaError } from '../../graph/index.ts';
+import { formatAskedFor, isStemmaError, StemmaError } from '../../graph/index.ts';
 import { writeWhole } from '../../ingest/index.ts';
 import { appendBibtex } from '../run/append-bibtex.ts';
 import { withEngine } from '../run/asking.ts';
@@ -27,7 +27,9 @@ export interface ExportCommandOptions extends Overrides {
 }
 
 export async function exportCommand(options: ExportCommandOptions): Promise<void> {
-  const format = options.format === 'html' ? null : wordOf(() => parseExportFormat(options.format));
+  // "--ask '… as RIS'" takes the place of the default format.
+  const asked = options.format === 'bibtex' ? formatAskedFor(options.ask?.join(' ') ?? '') : undefined;
+  const format = options.format === 'html' ? null : wordOf(() => parseExportFormat(asked ?? options.format));
   const selection = { ...selectionOf(options), notIn: options.notIn };
   const isBibtex = format === 'bibtex' || format === 'biblatex';
   const { append, output, transliterate = false } = options;

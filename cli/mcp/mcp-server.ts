@@ -78,7 +78,14 @@ function addAsk(server: McpServer, engine: Engine): void {
     replied(async () => {
       const answered = answerOf(await ask(engine, question, { thisYear: new Date().getFullYear(), signal }));
       const next = answered.next === undefined ? '' : `\n\nAlso asked, and not answered here:${listed(answered.next)}`;
-      return told(answered.said, answered.answer, answerInWords(answered, withWholeTitles) + next, answered.question);
+      const format =
+        answered.export === undefined ? '' : `\n\nFor ${answered.export}, pass the same words to the export tool.`;
+      return told(
+        answered.said,
+        answered.answer,
+        answerInWords(answered, withWholeTitles) + next + format,
+        answered.question,
+      );
     }),
   );
 }

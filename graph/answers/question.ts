@@ -40,16 +40,26 @@ export const question = z
       ask: z.literal('most-cited'),
       of: subject.exactOptional(),
       type: workType.exactOptional(),
+      about: aboutWords.describe('Only papers about these words'),
       ...narrowing,
     }),
     z.strictObject({ ask: z.literal('story'), of: subject }),
     z.strictObject({ ask: z.literal('subjects'), of: subject.exactOptional() }),
     z
-      .strictObject({ ask: z.literal('paper'), of: subject, ...narrowing })
+      .strictObject({
+        ask: z.literal('paper'),
+        of: subject,
+        about: aboutWords.describe('Only papers about these words'),
+        ...narrowing,
+      })
       .describe('The paper, or the papers of a set'),
   ])
   .meta({ id: 'Question' });
 
+/** The formats that a question in words can ask for. */
+export const askedFormat = z.enum(['bibtex', 'biblatex', 'ris', 'csl-json', 'csv', 'graphml', 'gexf']);
+
+export type AskedFormat = z.infer<typeof askedFormat>;
 export type SubjectKind = Subject['kind'];
 export type Question = Answer<typeof question>;
 /** The question that `ask` names, with its fields. */

@@ -4,6 +4,7 @@ import type { Question, QuestionOf } from '../answers/question.ts';
 import type { Engine, Opened } from '../engine/engine.ts';
 import { AuthorNames } from '../engine/names/author-names.ts';
 import { toPaper } from '../engine/papers/to-paper.ts';
+import { papersWithAllWords } from '../lineage/topics/match-words.ts';
 import type { Page } from '../store/graph-store.ts';
 import { type QuestionDefinition, questionContext } from './definition.ts';
 import { whenAbsent } from './from-text.ts';
@@ -34,7 +35,7 @@ export function papersOf(kind: Question['ask']): Pick<QuestionDefinition, 'paper
   };
 }
 
-type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'by' | 'list' | 'limit'>;
+type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'about' | 'by' | 'list' | 'limit'>;
 
 /** Papers shown of a topic or an author, and of a narrowed answer, unless the question says how many. */
 const usualPapers = 50;
@@ -60,7 +61,7 @@ const adapters: { readonly [A in Question['ask']]?: Adapter<A> } = {
   descendants: lineage,
   ancestors: lineage,
   'most-cited': async (question, handle, engine) => {
-    const answer = await handle(await onlyPapers(engine, question));
+    const answer = await handle(await onlyAbout(engine, question));
     // These words were first released with a page of papers as their answer.
     return { ...answer, items: answer.items.map((item) => ({ ...item.paper, ...item })), next: null };
   },
@@ -96,7 +97,7 @@ const adapters: { readonly [A in Question['ask']]?: Adapter<A> } = {
   paper: async ({ of, ...more }, _, engine, signal) => {
     if (of.system !== undefined) return questions.systems.handle({ of }, questionContext(engine, signal));
     if (of.papers.length === 1 && of.kind !== 'author') return engine.paper(of.papers[0]!);
-    const keep = (await narrowedBy(engine, more)) ?? (() => true);
+    const keep = (await narrowedBy(engine, more, onlyAbout)) ?? (() => true);
     const papers = (await engine.storedPapers(of.papers)).filter(keep).slice(0, more.limit ?? usualPapers);
     return engine.withOpening({ items: papers.map((paper) => toPaper(paper, paper.counts)), next: null }, [of]);
   },
@@ -125,9 +126,9 @@ export function answerQuestion<A extends Question['ask']>(
 type Keep = (paper: Pick<Paper, 'id' | 'year'>) => boolean;
 
 /** null: the question narrows nothing but the number of papers. */
-async function narrowedBy(engine: Engine, question: Narrowed): Promise<Keep | null> {
+async function narrowedBy(engine: Engine, question: Narrowed, select = onlyPapers): Promise<Keep | null> {
   const { from, to } = question;
-  const { only } = await onlyPapers(engine, question);
+  const { only } = await select(engine, question);
   if (from === undefined && to === undefined && only === undefined) return null;
   const ids = only && new Set(only);
   return ({ id, year }) =>
@@ -144,6 +145,17 @@ async function onlyPapers(engine: Engine, { by, list }: Narrowed): Promise<{ onl
   const listed = (await engine.list(list)).items.flatMap(({ paper, papers = [] }) => [paper, ...papers]);
   const ids = new Set(listed.flatMap((paper) => (paper === undefined ? [] : [paper.id])));
   return { only: by === undefined ? [...ids] : written.filter((id) => ids.has(id)) };
+}
+
+/** The same, and of these only the papers whose title, keywords and abstract have all the words of `about`. */
+async function onlyAbout(engine: Engine, question: Narrowed): ReturnType<typeof onlyPapers> {
+  const [{ about }, selected] = [question, await onlyPapers(engine, question)];
+  if (about === undefined) return selected;
+  const ids = await engine.onGraph({ whole: 'Papers are found by the words of all texts.' }, async ({ graph, facts }) =>
+    papersWithAllWords((await facts([])).texts, about).map((paper) => graph.ids.at(paper)),
+  );
+  const only = selected.only && new Set(selected.only);
+  return { ...selected, only: ids.filter((id) => only?.has(id) ?? true) };
 }
 
 function narrowed<T extends { readonly paper: Paper }>(items: readonly T[], keep: Keep, limit = usualPapers): T[] {

@@ -1,13 +1,13 @@
 /** From a question, in words or typed, to its answer: what the command line, the page and HTTP send back alike. */
 import type { Paper } from '../answers/paper.ts';
-import type { Question, QuestionOf } from '../answers/question.ts';
+import type { AskedFormat, Question, QuestionOf } from '../answers/question.ts';
 import type { Engine } from '../engine/engine.ts';
 import { fetchAdvice, topicAskedFor } from '../engine/missing-topic.ts';
 import { searchHits } from '../engine/search-hits.ts';
 import { StemmaError } from '../model/errors.ts';
 import { describePaper } from '../model/paper-label.ts';
-import type { ReadOptions } from '../questions/read-question.ts';
 import { sayQuestion } from '../questions/say-question.ts';
+import type { ReadOptions } from '../questions/understand.ts';
 import { type Answers, answerQuestion } from './answer-question.ts';
 
 /** A question, and what it is in words. */
@@ -22,6 +22,8 @@ export interface Understood extends SaidQuestion {
   readonly also?: readonly SaidQuestion[];
   /** What else the text asks for. */
   readonly next?: readonly SaidQuestion[];
+  /** The format in which the text asks for the answer's papers. */
+  readonly export?: AskedFormat;
 }
 
 export interface Answered<A extends Question['ask'] = Question['ask']> extends Understood {
@@ -31,7 +33,7 @@ export interface Answered<A extends Question['ask'] = Question['ask']> extends U
 
 type NoQuestion =
   /** A name has several meanings; the likeliest first. */
-  { readonly choices: readonly SaidQuestion[] } | NotUnderstood;
+  { readonly choices: readonly SaidQuestion[]; readonly export?: AskedFormat } | NotUnderstood;
 
 interface NotUnderstood {
   /** Why. */
@@ -62,15 +64,16 @@ export async function understandText(
   { signal, ...options }: AskOptions,
 ): Promise<Understood | NoQuestion> {
   const understood = await engine.understand(text, options, signal);
-  if (understood.is === 'several') return { choices: understood.choices.map(said) };
   if (understood.is === 'not-understood') {
-    const topic = topicAskedFor(text, options);
+    const topic = topicAskedFor(text, understood.unknown);
     const papers = await searchHits(engine, understood.search);
     return { notUnderstood: understood.why, nearest: understood.nearest.map(said), papers, ...(topic && { topic }) };
   }
+  const format = understood.export && { export: understood.export };
+  if (understood.is === 'several') return { choices: understood.choices.map(said), ...format };
   const also = understood.also.map(said);
   const next = understood.next?.map(said);
-  return { ...said(understood.question), ...(also.length === 0 ? {} : { also }), ...(next && { next }) };
+  return { ...said(understood.question), ...(also.length === 0 ? {} : { also }), ...(next && { next }), ...format };
 }
 
 export async function askTyped<A extends Question['ask']>(

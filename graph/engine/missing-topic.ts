@@ -1,17 +1,16 @@
 /** The topic that a text asks about, for offering to fetch it when the graph cannot answer. */
 import { parsePaperIdentifier } from '../model/identifiers.ts';
 import { adviceToFetch, topicIn } from '../model/topic.ts';
-import { type ReadOptions, readQuestion } from '../questions/read-question.ts';
 
 const maxWords = 8;
 const lead = /^(?:(?:the|an?) )?(?:(?:topic|subject|field|area) (?:of )?)?/i;
-const questionWord = /^(?:what|which|who|how|when|why|where|is|are|should|can|do|does)\b/i;
 
-/** Returns undefined for questions about two things, identifiers, and texts too long for a name. */
-export function topicAskedFor(text: string, options: ReadOptions): string | undefined {
-  const readings = readQuestion(text, options);
-  const asked = readings.find(({ bare, of, and }) => bare !== true && of !== undefined && and === undefined);
-  const name = topicIn(text) ?? asked?.of ?? (questionWord.test(text) ? '' : text);
+/**
+ * Returns undefined for identifiers, and for texts too long for a name.
+ * @param unknown the subject of the text, which the graph lacks
+ */
+export function topicAskedFor(text: string, unknown = ''): string | undefined {
+  const name = topicIn(text) ?? unknown;
   const words = name.replace(lead, '').replace(/^["“\s]+|["”?.!\s]+$/g, '');
   return isTopicName(words) ? words : undefined;
 }

@@ -16,6 +16,7 @@ import { KnownConcepts } from './names/known-concepts.ts';
 import { knownSystems } from './names/known-systems.ts';
 import { NamedThings } from './names/named-things.ts';
 import { searchPapers } from './names/search.ts';
+import { storedModel } from './names/stored-model.ts';
 import { fullTextIndex, type OnWholeGraph, titleIndex } from './names/title-index.ts';
 import { toPaper } from './papers/to-paper.ts';
 import { compareLists } from './queries/compare/compare-lists.ts';
@@ -91,7 +92,8 @@ export function openEngine({
     subgraph: (ids) => subgraphOf(store, ids),
     subjects: async (text, signal) => findSubjects(await namesOfGraph(signal), named(text)),
     meanings: async (text) => findMeanings(await namesOfGraph(undefined), named(text)),
-    understand: async (text, options, signal) => understand(named(text), await namesOfGraph(signal), options),
+    understand: async (text, options, signal) =>
+      understand(named(text), await namesOfGraph(signal), storedModel(), options),
     onGraph: (need, answer, signal) =>
       holder.consistently(need, (loaded) => answer(loaded, contextOf(loaded, signal)), signal),
     withOpening,

@@ -2,10 +2,34 @@
 import type { Question } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
 import type { Meaning } from './names.ts';
-import { type Ask, type Qualifiers, qualifiersOf } from './reading.ts';
+import type { Qualifiers } from './qualifiers.ts';
 
-/** Qualifiers whose names are ids. */
-export type Resolved = Omit<Qualifiers, 'include'> & { readonly include?: readonly Subject[] };
+export type Ask = Question['ask'];
+
+/** The fields of a question besides its subjects. */
+export interface Resolved extends Omit<Qualifiers, 'export'> {
+  readonly by?: string;
+  readonly about?: string;
+  readonly known?: readonly string[];
+  readonly include?: readonly Subject[];
+}
+
+const narrowing = ['from', 'to', 'by', 'list', 'limit'] as const;
+export const qualifiersOf: Readonly<Record<Ask, readonly (keyof Resolved)[]>> = {
+  descendants: ['depth', 'about', ...narrowing],
+  ancestors: ['depth', 'about', ...narrowing],
+  similar: narrowing,
+  systems: narrowing,
+  prerequisites: narrowing,
+  authors: narrowing,
+  paper: ['about', ...narrowing],
+  'most-cited': ['type', 'about', ...narrowing],
+  plan: ['weeks', 'hours', 'known', 'include'],
+  path: [],
+  compare: [],
+  subjects: [],
+  story: [],
+};
 
 /** null: there is no such question, as between a paper and itself. */
 export function buildQuestion(ask: Ask, of: Meaning, and: Meaning | undefined, more: Resolved): Question | null {

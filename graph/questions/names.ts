@@ -1,4 +1,4 @@
-/** What the grammar needs to know of the graph: what names mean. The engine answers this; here it is only asked. */
+/** What the reader of questions needs to know of the graph: what names mean. The engine answers this; here it is only asked. */
 import type { SubjectKind } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
 
@@ -29,6 +29,8 @@ export interface Names {
    * @param wanted `exact`: the others may be left out, which saves looking for them. `topic`: only the topic of its words
    */
   meanings(text: string, wanted?: 'exact' | 'topic'): Promise<readonly Meaning[]>;
+  /** Titles of the most cited papers that have all the words. */
+  titles?(text: string): Promise<readonly string[]>;
   /** An author's name as the graph has it; undefined when nobody is called so. */
   author(text: string): Promise<string | undefined>;
   /** Ids of the reading lists that the text names; of all for an empty text. */

@@ -1,28 +1,62 @@
 /**
- * Takes out of a question what narrows its answer: years, steps, an author, a list, how many papers, how much time there
- * is. To teach another way to say one, add a row; expressions match folded text.
+ * Takes the qualifiers out of a question: years, steps, a number of papers, a list, weeks and hours, and a format to export.
+ * To teach another way to say one, add a row; expressions match folded text.
  */
-import type { Qualifiers } from './reading.ts';
-import { foldedText, nameOf, type Word, wordAt } from './sentence.ts';
+import type { AskedFormat } from '../answers/question.ts';
+import { foldedText, nameOf, type Word, wordAt, wordsOf } from './words.ts';
+
+export interface Qualifiers {
+  readonly depth?: number;
+  readonly from?: number;
+  readonly to?: number;
+  readonly limit?: number;
+  /** A reading list's name as typed; empty for "my list". */
+  readonly list?: string;
+  readonly type?: 'book' | 'review';
+  readonly weeks?: number;
+  readonly hours?: number;
+  readonly export?: AskedFormat;
+}
+
+/** "Recent" papers are at most this many years old. */
+export const recentYears = 10;
 
 const numberWords = 'one two three four five six seven eight nine ten eleven twelve'.split(' ');
 const number = `(\\d{1,4}|an?|${numberWords.join('|')}|fifteen|twenty|a dozen)`;
 const year = '(?:the )?(?:year )?((?:1[6-9]|20)\\d\\d)(?: years)?';
 const papers = '(?:papers?|works?|articles?|publications?|results?|ones|titles|entries)';
+const count = `(\\d{1,3}|${numberWords.slice(1).join('|')}|fifteen|twenty)`;
 const weighty =
-  '(?:most )?(?:important|influential|cited|relevant|popular|famous|significant|similar|notable|essential|best|main|key|top)';
+  '(?:most|best|main|key|top|seminal|classic|important|influential|essential|foundational|landmark|recent|latest|good|similar|related|must read|highly)';
+const formats: Readonly<Record<string, AskedFormat>> = {
+  bibtex: 'bibtex',
+  bib: 'bibtex',
+  biblatex: 'biblatex',
+  ris: 'ris',
+  'csl json': 'csl-json',
+  csv: 'csv',
+  graphml: 'graphml',
+  gexf: 'gexf',
+};
 const perWeek = '(?:(?:a|per|each|every|by|the|in the|in a|in each|for each|for a|pro) )?(?:week|weekly|wk|w)';
 
 interface Row {
   readonly words: string;
-  /** `groups`: what the expression captured; null: not a qualifier after all. */
-  read(
-    groups: readonly string[],
-    context: { readonly names: readonly string[]; readonly thisYear: number },
-  ): Qualifiers | null;
+  /** @param groups what the expression captured */
+  read(groups: readonly string[], context: { readonly name: string; readonly thisYear: number }): Qualifiers;
 }
 
 const rows: readonly Row[] = [
+  {
+    words: `(?:(?:as|in|to|into|with|plus|and|and give me|and get) )?(?:(?:an?|the|their|its|one) )?(${Object.keys(formats).join('|')})(?: (?:export|files?|entry|entries|format|citations?|references?|bibliography|records?))?(?: too)?`,
+    read: ([a]) => ({ export: formats[a!]! }),
+  },
+  {
+    words:
+      '(?<!(?:of|on|about|in) )(?:and )?export(?:ed)?(?: (?:it|them))?(?: (?:to|for) (?:zotero|latex|overleaf|mendeley|jabref))?',
+    read: () => ({ export: 'bibtex' }),
+  },
+
   {
     words: `(?:from|between|in|during|published between)? ?${year} (?:to|and|until|till|through|up to)? ?${year}`,
     read: ([a, b]) => years(Number(a), Number(b)),
@@ -54,18 +88,21 @@ const rows: readonly Row[] = [
   },
   { words: `(?:published |written |that appeared )?(?:in|during) ${year}`, read: ([a]) => years(Number(a), Number(a)) },
   {
-    words: `(?:in|over|during|within|of|from) the (?:last|past) ${number} years`,
+    words: `(?:published )?(?:(?:in|over|during|within|of|from) )?(?:the )?(?:last|past) ${number} years`,
     read: ([a], { thisYear }) => ({ from: thisYear - toNumber(a!) }),
   },
   {
     words: '(?:in|during|over|of) the (?:last|past) (?:decade|ten years)',
     read: (_, { thisYear }) => ({ from: thisYear - 10 }),
   },
-
+  {
+    words: '(?:published )?(?:(?:in|from|of|since) )?(?:the )?(this|last|past) year(?: s)?',
+    read: ([a], { thisYear }) => ({ from: a === 'this' ? thisYear : thisYear - 1 }),
+  },
   {
     words:
-      '(?:most )?(?:recent|latest|newest|new|current)(?= (?:papers|works?|articles|publications|results|research)(?: |$))',
-    read: (_, { thisYear }) => ({ from: thisYear - 10 }),
+      '(?:most )?(?:recent|latest|newest)(?= (?:\\S+ )?(?:papers?|works?|articles|publications|results|research|studies|literature|reviews?|surveys?|books?|citations|descendants)(?: |$))|(?:new|current)(?= (?:papers|works?|articles|publications|results|research|studies)(?: |$))|recently|lately|in recent years',
+    read: (_, { thisYear }) => ({ from: thisYear - recentYears }),
   },
 
   {
@@ -82,19 +119,11 @@ const rows: readonly Row[] = [
     words: `(?:limit(?:ed)?(?: to)?|max(?:imum)?|at most|no more than|not more than|only|up to|just|about) ${number}(?! ?(?:h|hrs?|hours?|weeks?|weekends?|months?)(?: |$))(?: ${papers})?`,
     read: ([a]) => ({ limit: toNumber(a!) }),
   },
-  { words: `(?:the )?top ?${number}(?= ${papers}| |$)`, read: ([a]) => ({ limit: toNumber(a!) }) },
-  { words: `(?:the )?(?:first|best) (\\d{1,4}|${numberWords.join('|')})`, read: ([a]) => ({ limit: toNumber(a!) }) },
+  { words: `top ${number}(?=$| only | not in )`, read: ([a]) => ({ limit: toNumber(a!) }) },
+  // Elsewhere "top" and "best" stay, because they may be what is asked.
+  { words: `(?<=(?:top|best|first) )${count}`, read: ([a]) => ({ limit: toNumber(a!) }) },
   {
-    // These words stay, because they may be what is asked.
-    words: `(?:the )?(\\d{1,3}|${numberWords.slice(1).join('|')}|fifteen|twenty)(?= (?:most cited|key|seminal|classic) )`,
-    read: ([a]) => ({ limit: toNumber(a!) }),
-  },
-  {
-    words: `(?:the )?(\\d{1,3}|${numberWords.slice(1).join('|')}) ${weighty}`,
-    read: ([a]) => ({ limit: toNumber(a!) }),
-  },
-  {
-    words: `(?:the )?(\\d{1,3}|${numberWords.slice(1).join('|')})(?= (?:${papers}|prerequisites|descendants|ancestors|successors)(?: |$))`,
+    words: `${count}(?= (?:${weighty}|${papers}|prerequisites|descendants|ancestors|successors|authors|researchers|reviews|surveys|books)(?: |$))`,
     read: ([a]) => ({ limit: toNumber(a!) }),
   },
 
@@ -104,8 +133,8 @@ const rows: readonly Row[] = [
     read: () => ({ list: '' }),
   },
   {
-    words: '(?:only )?(?:from|in|on|of|within) the (?:reading )?list (?:called |named )?(NAME)',
-    read: (_, { names }) => ({ list: names[0]! }),
+    words: '(?:only )?(?:from|in|on|of|within) the (?:reading )?list (?:called |named |(?="))(NAME)',
+    read: (_, { name }) => ({ list: name }),
   },
 
   {
@@ -128,61 +157,43 @@ const rows: readonly Row[] = [
     words: '(?:(?:in|for|over) )?(?:(?:a|one|the|this) )?(weekend|semester)(?: long)?',
     read: ([a]) => ({ weeks: a === 'weekend' ? 1 : 14 }),
   },
-
-  {
-    words:
-      '(?:and |but )?(?:given that |if |as )?(?<!(?:should|must|do|did|can|could|need|have|what|which) )i (?:already )?(?:know|have read|ve read|already read|have already read|ve already read|understand|am familiar with|m familiar with) (NAME)(?: already)?',
-    read: (_, { names }) => ({ known: listed(names[0]!) }),
-  },
-  {
-    words: '(?:and |but )?(?:(?:and|but) skip|skipping|(?:assume i |assuming i |already )(?:know|read)) (NAME)',
-    read: (_, { names }) => ({ known: listed(names[0]!) }),
-  },
-  {
-    words: '(?:and |that |which )?(?:with|including|includes?|covering|covers|containing) (NAME)',
-    read: (_, { names }) => ({ include: listed(names[0]!) }),
-  },
-  {
-    words: '(?:that (?:were|was) )?(?:written |authored |published )?by (NAME)',
-    read: (_, { names }) => ({ by: names[0]! }),
-  },
 ];
 
-// A name runs to the end of the text, as all other qualifiers are out of it by then.
 const compiled = rows.map(({ words, read }) => ({
-  pattern: new RegExp(
-    `(?<![^ ])(?:${words.replace('NAME', '?<name>.+')})(?=$| )${words.includes('(NAME)') ? '$' : ''}`,
-    'd',
-  ),
+  pattern: new RegExp(`(?<![^ ])(?:${words.replace('NAME', '?<name>"|.+')})(?=$| )`, 'd'),
   read,
 }));
 
 export interface Qualified {
   readonly words: readonly Word[];
   readonly qualifiers: Qualifiers;
+  /** The words that each qualifier was read from. */
+  readonly typed: { readonly [Name in keyof Qualifiers]?: string };
 }
 
-/** The question without its qualifiers; a second one of the same sort stays where it is. */
-export function takeQualifiers(
-  words: readonly Word[],
-  thisYear: number,
-  options: { readonly by: boolean; readonly include?: boolean },
-): Qualified {
+/** Returns the question without its qualifiers. A second one that contradicts the first stays in the question. */
+export function takeQualifiers(words: readonly Word[], thisYear: number): Qualified {
   let rest = words;
-  let qualifiers: Qualifiers = {};
+  const [qualifiers, typed]: [Record<string, unknown>, Record<string, string>] = [{}, {}];
   for (const { pattern, read } of compiled) {
     const found = find(pattern, rest);
     if (found === null) continue;
-    const taken = read(found.groups, { names: [found.name], thisYear });
-    if (
-      taken === null ||
-      Object.keys(taken).some((key) => key in qualifiers || ((key === 'by' || key === 'include') && !options[key]))
-    )
-      continue;
-    qualifiers = { ...qualifiers, ...taken };
+    const taken = read(found.groups, { name: found.name, thisYear });
+    // "Export X as RIS" asks once, and so does "recent papers since 2020".
+    const isRepeated = taken.export !== undefined || taken.from === thisYear - recentYears;
+    if (!isRepeated && Object.keys(taken).some((key) => key in qualifiers)) continue;
+    for (const [key, value] of Object.entries(taken)) {
+      qualifiers[key] ??= value;
+      typed[key] ??= nameOf(rest.slice(found.start, found.end));
+    }
     rest = [...rest.slice(0, found.start), ...rest.slice(found.end)];
   }
-  return { words: rest, qualifiers };
+  return { words: rest, qualifiers, typed };
+}
+
+/** Returns the format in which a text asks for its papers, if it does. */
+export function formatAskedFor(text: string): AskedFormat | undefined {
+  return takeQualifiers(wordsOf(text), 0).qualifiers.export;
 }
 
 /** Where the expression matches whole words, and what it captured. */
@@ -198,10 +209,6 @@ function find(pattern: RegExp, words: readonly Word[]) {
       ? ''
       : nameOf(words.slice(wordAt(words, named[0]) ?? start, wordAt(words, named[1] + 1) ?? end));
   return { start, end, name, groups: match.slice(1).filter((group): group is string => group !== undefined) };
-}
-
-function listed(names: string): string[] {
-  return names.replace(/\s+already$/i, '').split(/\s*,\s*(?:and\s+)?|\s+and\s+/);
 }
 
 function years(a: number, b: number): Qualifiers {

@@ -1,7 +1,7 @@
 /** A typed question in plain words, so that a reader sees how it was understood. Read again, it is the same question. */
 import type { Question } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
-import { isKnownWord, wordsOf } from './sentence.ts';
+import { wordsOf } from './words.ts';
 
 export function sayQuestion(question: Question): string {
   switch (question.ask) {
@@ -25,10 +25,10 @@ export function sayQuestion(question: Question): string {
     case 'most-cited': {
       const { of, type = 'work' } = question;
       const within = of === undefined ? '' : ` ${of.kind === 'author' ? 'of' : 'on'} ${name(of)}`;
-      return `What are the most cited ${type}s${within}${narrowing(question)}?`;
+      return `What are the most cited ${type}s${within}${narrowedTo(question)}${narrowing(question)}?`;
     }
     case 'paper':
-      return `${aboutPapers(question.of)}${narrowing(question)}?`;
+      return `${aboutPapers(question.of)}${narrowedTo(question)}${narrowing(question)}?`;
     default:
       if (question.about !== undefined && (question.ask === 'descendants' || question.ask === 'ancestors')) {
         const [of, about] = [name(question.of), nameOrQuote(question.about)];
@@ -55,6 +55,10 @@ function aboutPapers(of: Subject): string {
   return of.kind === 'author'
     ? `What did ${name(of)} write`
     : `Which papers are about ${nameOrQuote(of.text.replace(/ \(topic\)$/, ''))}`;
+}
+
+function narrowedTo({ about }: { readonly about?: string }): string {
+  return about === undefined ? '' : `, only about ${nameOrQuote(about)}`;
 }
 
 function time({ weeks, hours, known = [], include = [] }: Extract<Question, { ask: 'plan' }>): string {
@@ -95,11 +99,16 @@ function name({ text }: Subject): string {
   return nameOrQuote(text);
 }
 
-/** Quotes keep a name together that has a word of the grammar in it, or much else. */
+const questionWord =
+  /^(?:an?|the|and|or|of|on|in|to|by|for|from|with|about|before|after|between|since|until|within|vs|versus|what|which|who|how|why|when|where|is|are|do|does|can|not|i|it|like|top|first|most|recent|latest|new|export|bib|bibtex|ris|csv|direct|(?:paper|work|book|review|survey|system|database|topic|cluster|author|week|hour|step|plan|path|build|cite|citation|reference|use|algorithm|protocol|design|store|service|application|tool)s?|learn(?:ing)?|read(?:ing)?|history|story|evolution|development|influence|impact|research)$/;
+
+/** Puts a name in quotes if it is long, or has a word that could belong to the question. */
 function nameOrQuote(text: string): string {
   const words = wordsOf(text);
   const isPlain =
-    words.length <= 2 && words.every(({ text, folded }) => /^[\p{L}\p{M}-]+$/u.test(text) && !isKnownWord(folded));
+    words.length <= 2 &&
+    !text.includes('"') &&
+    words.every(({ text, folded }) => /^[\p{L}\p{M}-]+$/u.test(text) && !questionWord.test(folded));
   return isPlain ? text : quote(text);
 }
 

@@ -1,27 +1,4 @@
-/** Typing errors: in the grammar's own words, and in names. */
-import { wordsOf } from './sentence.ts';
-
-const keywords = `what which where when whose should could would between before after since until within systems papers
-  descendants ancestors prerequisites successors predecessors references citations influenced influence inspired builds build
-  built based extends cites compare compared difference similar related understand learn read first need know study reading
-  schedule curriculum weeks hours topics subjects authors researchers shaped connects connection connected foundations
-  fundamentals origins databases implementations developed published written about people important from years steps papers
-  background successor predecessor relation learning articles publications topic paper`.split(/\s+/);
-
-/** The text with misspelt words of the grammar put right, quoted names as they were; null when there is none. */
-export function correctSpelling(text: string): string | null {
-  const words = wordsOf(text);
-  const corrections = words.map(({ folded }) => keywordFor(folded));
-  if (corrections.every((correction) => correction === undefined)) return null;
-  return words
-    .map(({ text: typed, folded }, at) => corrections[at] ?? (folded === '"' ? `"${typed}"` : typed))
-    .join(' ');
-}
-
-function keywordFor(word: string): string | undefined {
-  if (word.length < 4 || keywords.includes(word)) return undefined;
-  return keywords.find((keyword) => isMisspelt(word, keyword));
-}
+/** Typing errors, in the words of a question and in names. */
 
 /** Whether a person who means `right` may have typed `word`. */
 export function isMisspelt(word: string, right: string): boolean {

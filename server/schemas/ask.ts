@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { opening, paper, paperDetails, paperPage } from '../../graph/answers/paper.ts';
 import { questionText } from '../../graph/answers/parameters.ts';
-import { question } from '../../graph/answers/question.ts';
+import { askedFormat, question } from '../../graph/answers/question.ts';
 import { definitionOf } from '../../graph/catalog/answer-question.ts';
 
 const said = z.string().describe('The question in words, as it was understood');
@@ -21,9 +21,15 @@ const answer = z
 
 const also = saidQuestions.exactOptional().describe('What the text may mean too, less likely');
 const next = saidQuestions.exactOptional().describe('What else the text asks for');
-const choices = z.strictObject({ choices: saidQuestions.describe('A name has several meanings: the likeliest first') });
+const format = askedFormat.exactOptional().describe('The text asks for the papers of the answer in this format');
+const choices = z.strictObject({
+  choices: saidQuestions.describe('A name has several meanings: the likeliest first'),
+  export: format,
+});
 
-export const asked = z.union([z.strictObject({ question, said, answer, also, next }), choices]).meta({ id: 'Asked' });
+export const asked = z
+  .union([z.strictObject({ question, said, answer, also, next, export: format }), choices])
+  .meta({ id: 'Asked' });
 
 const noQuestion = z.strictObject({
   notUnderstood: z.string().describe('Why it is no question'),
@@ -33,5 +39,5 @@ const noQuestion = z.strictObject({
 });
 
 export const understood = z
-  .union([z.strictObject({ question, said, also, next }), choices, noQuestion])
+  .union([z.strictObject({ question, said, also, next, export: format }), choices, noQuestion])
   .meta({ id: 'Understood' });

@@ -50,12 +50,14 @@ export type ListWithEntries = ListSummary & { readonly items: readonly Entry[] }
 export interface SaidQuestion {
   readonly question: AskedQuestion;
   readonly said: string;
+  /** The words ask for the answer's papers in this format. */
+  readonly export?: string;
 }
 export type Understood =
   /** `also`: less likely meanings. `next`: what else the words ask for. */
   | (SaidQuestion & { readonly also?: readonly SaidQuestion[]; readonly next?: readonly SaidQuestion[] })
   /** The words have several meanings. */
-  | { readonly choices: readonly SaidQuestion[] }
+  | { readonly choices: readonly SaidQuestion[]; readonly export?: string }
   /** Why they are no question, and the nearest questions. */
   | {
       readonly notUnderstood: string;

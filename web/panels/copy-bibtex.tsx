@@ -1,6 +1,7 @@
 /** References for the reader. "Copy" always fills the clipboard, and "Download" always saves a file. */
 import { effect, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import type { SaidQuestion } from '../api/client.ts';
 import { useExplorer } from '../state/context.ts';
 import type { Explorer } from '../state/explorer.ts';
 import { isSystemId } from '../state/system-id.ts';
@@ -34,9 +35,13 @@ export function Download({ format = 'bibtex', name = 'stemma', ...props }: Props
   return <HandOver {...props} label={label} give={() => download(explorer, props.ids, format, name)} />;
 }
 
-/** Downloads the papers of the answer that was asked last, once it has arrived. Does nothing if the question fails. */
-export async function downloadAnswer(explorer: Explorer, format = 'bibtex'): Promise<void> {
+/** If the question that was asked last wants an export, downloads its papers once they have arrived. */
+export async function downloadAnswer(explorer: Explorer, { question, export: format }: SaidQuestion): Promise<void> {
   const { status, papers, saved } = explorer;
+  if (format === undefined) return;
+  // One paper opens in the pane, beside the answer that was there.
+  if (question.ask === 'paper' && question.of.kind === 'paper')
+    return saved.change(() => download(explorer, question.of.papers, format));
   let stop = (): void => {};
   await new Promise<void>((settled) => {
     stop = effect(() => (status.value.status === 'loading' ? undefined : settled()));

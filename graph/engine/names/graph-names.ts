@@ -1,4 +1,4 @@
-/** What names mean in this graph: the answers that the question grammar needs (`graph/questions/names.ts`). */
+/** What names mean in this graph: the answers that the reader of questions needs (`graph/questions/names.ts`). */
 import type { Subject } from '../../answers/study.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { type Meaning, type Names, preference } from '../../questions/names.ts';
@@ -80,6 +80,11 @@ export class GraphNames implements Names {
     if (described.length > 0) return this.#papers.toMeanings(described);
     if (fitting.some(({ isExact }) => isExact)) return this.#papers.toMeanings(fitting);
     return wanted === 'exact' ? [] : this.#inexact(text, fitting);
+  }
+
+  async titles(text: string): Promise<readonly string[]> {
+    const words = searchWords(text);
+    return words.length === 0 ? [] : (await this.#papers.withWords(words)).map(({ title }) => title);
   }
 
   async author(text: string): Promise<string | undefined> {

@@ -4,9 +4,11 @@
  */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { listOf } from '../../questions/list.ts';
 import { useExplorer } from '../../state/context.ts';
 import { fetchTopic, offerTopic, type WantedTopic } from '../../state/topic-fetch.ts';
 import { namesOnePaper } from '../adding/given-lists.ts';
+import { downloadAnswer } from '../copy-bibtex.tsx';
 import { takesText } from '../takes-text.ts';
 import { useLoaded } from '../use-loaded.ts';
 import { SuggestionList } from './suggestion-list.tsx';
@@ -55,7 +57,7 @@ export function SearchBox() {
   const marked = at.value ?? (value?.isGuess === true ? null : 0);
   // The picture shows what is suggested, before it is chosen.
   const pointed = isShown && marked !== null ? suggestions[marked] : undefined;
-  const pointedId = pointed !== undefined && pointed.is !== 'question' ? pointed.paper.id : null;
+  const pointedId = pointed !== undefined && 'paper' in pointed ? pointed.paper.id : null;
   useEffect(() => {
     if (isShown) actions.hover(pointedId);
   }, [isShown, pointedId]);
@@ -72,7 +74,11 @@ export function SearchBox() {
     input.current?.blur();
     if (suggestion.is === 'paper') actions.findPaper(suggestion.paper.id);
     else if (suggestion.is === 'offer') actions.ask(suggestion.offer.question);
-    else actions.askSaid(suggestion.asked, suggestion.others);
+    else if (suggestion.is === 'search') actions.ask(listOf({ search: suggestion.words }));
+    else {
+      actions.askSaid(suggestion.asked, suggestion.others);
+      void downloadAnswer(explorer, suggestion.asked);
+    }
   };
   const add = () => {
     close();

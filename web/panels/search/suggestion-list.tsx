@@ -1,6 +1,7 @@
 /** The list under the search box. The input keeps the focus and has the keys. */
 
 import { printNumber } from '../../../graph/model/print-number.ts';
+import { thinNotice } from '../../../graph/model/topic.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, factsLine } from '../../state/paper-words.ts';
 import type { WantedTopic } from '../../state/topic-fetch.ts';
@@ -60,7 +61,7 @@ function Foot(props: Omit<Props, 'isShown' | 'marked' | 'choose'>) {
         {failure === null && nothing === 'not-here' && `“${topic?.words ?? text}” is not in this graph.`}
         {failure === null &&
           nothing === 'not-understood' &&
-          (topic === null ? 'This is not a question that Stemma knows.' : `“${topic.words}” is not in this graph.`)}
+          (topic === null ? suggestions?.why : `“${topic.words}” is not in this graph.`)}
         {failure === null &&
           nothing === 'not-sure' &&
           'Stemma is not sure what you ask. Choose a question, or ask more briefly.'}
@@ -103,16 +104,20 @@ function Option({ suggestion, at, isMarked, choose }: OptionProps) {
     >
       {suggestion.is === 'paper' && <PaperOption suggestion={suggestion} />}
       {suggestion.is === 'offer' && <OfferOption suggestion={suggestion} />}
+      {suggestion.is === 'search' && <span>All papers with these words</span>}
       {suggestion.is === 'question' && <QuestionOption suggestion={suggestion} />}
     </div>
   );
 }
 
 function QuestionOption({ suggestion: { asked } }: { readonly suggestion: Extract<Suggestion, { is: 'question' }> }) {
-  const total = asked.question.of?.total;
+  const { of } = asked.question;
+  const [total, thin] = [of?.total, of === undefined ? [] : thinNotice(of)];
   return (
     <>
       <span dir="auto">{asked.said}</span>
+      {asked.export !== undefined && <span class="search-preview muted">with a download</span>}
+      {thin.length > 0 && <span class="search-preview muted">{thin}</span>}
       {total !== undefined && (
         <span class="search-preview muted">from the most cited of {printNumber(total)} papers</span>
       )}

@@ -9,6 +9,7 @@ import type { Offer } from '../../state/question.ts';
 export type Suggestion =
   | { readonly is: 'paper'; readonly paper: Paper }
   | { readonly is: 'offer'; readonly paper: Paper; readonly offer: Offer }
+  | { readonly is: 'search'; readonly words: string }
   /** `others`: the other parts of a long request. */
   | { readonly is: 'question'; readonly asked: SaidQuestion; readonly others?: readonly SaidQuestion[] };
 
@@ -24,6 +25,8 @@ export interface Suggestions {
   readonly nothing: 'not-here' | 'not-understood' | 'not-sure' | null;
   /** The first suggestion is only offered: Enter does not take it. */
   readonly isGuess?: true;
+  /** Why the text is not answered as it stands. */
+  readonly why?: string;
 }
 
 const mostOthers = 4;
@@ -34,12 +37,19 @@ export function suggestionsFor(
   found: readonly Paper[],
   offersOf: (paper: Paper) => readonly Offer[],
 ): Suggestions {
-  return forQuestion(text, understood) ?? forName(text, understood, found, offersOf);
+  const named = found.filter((paper) => isNamedBy(paper, text)).length;
+  const suggestions = forQuestion(text, understood, named > 0) ?? forName(text, understood, found, offersOf);
+  const hasMore = named > 1 + mostOthers;
+  return hasMore
+    ? { ...suggestions, groups: [...suggestions.groups, ...group('More', [{ is: 'search', words: text }])] }
+    : suggestions;
 }
 
-/** Null for a text that is only a name. */
-function forQuestion(text: string, understood: Understood): Suggestions | null {
-  const isQuestion = ({ question }: SaidQuestion) => question.ask !== 'paper' || isRequest(text);
+/** Null for a text that is only a name. @param isName whether papers have all its words */
+function forQuestion(text: string, understood: Understood, isName: boolean): Suggestions | null {
+  const format = 'export' in understood && understood.export !== undefined ? { export: understood.export } : undefined;
+  const isQuestion = ({ question }: SaidQuestion) =>
+    question.ask !== 'paper' || format !== undefined || isRequest(text);
   if ('question' in understood && isQuestion(understood)) {
     const { also = [], next = [], ...asked } = understood;
     const parts = [asked, ...next];
@@ -60,16 +70,23 @@ function forQuestion(text: string, understood: Understood): Suggestions | null {
     };
   }
   if ('choices' in understood && understood.choices.some(isQuestion)) {
-    return { groups: group('Which do you mean?', questions(understood.choices)), nothing: null };
-  }
-  if ('notUnderstood' in understood && (looksLikeQuestion(text) || isRequest(text))) {
     return {
-      groups: [...group('The nearest questions', questions(understood.nearest)), ...hitsOf(understood)],
-      nothing: isRequest(text) ? 'not-sure' : 'not-understood',
-      isGuess: true,
+      groups: group('Which do you mean?', questions(understood.choices.map((each) => ({ ...each, ...format })))),
+      nothing: null,
     };
   }
-  return null;
+  if (!('notUnderstood' in understood)) return null;
+  // Words that are no paper's get the questions about their subject.
+  const first = understood.nearest[0]?.question;
+  const [name] = first === undefined || 'and' in first ? [] : wordsOf(first.of?.text ?? '');
+  const hasSubject = understood.topic === undefined && wordsOf(text).includes(name ?? '');
+  if (!(looksLikeQuestion(text) || isRequest(text) || (hasSubject && !isName))) return null;
+  return {
+    groups: [...group('The nearest questions', questions(understood.nearest)), ...hitsOf(understood)],
+    nothing: isRequest(text) ? 'not-sure' : 'not-understood',
+    isGuess: true,
+    why: understood.notUnderstood,
+  };
 }
 
 function hitsOf(understood: Understood): SuggestionGroup[] {

@@ -79,14 +79,15 @@ it('takes a phrase that titles have for a topic, not for a typing error', async 
   });
 });
 
-it('takes such a phrase for a topic only in quotes, if questions use each of its words', async () => {
+it('takes such a phrase for a topic with or without quotes, although questions use each of its words', async () => {
   const papers = [1, 2, 3].map((at) => storedPaper({ id: `p${at}`, title: `Task ${at} by learning algorithms` }));
   const engine = openEngine({ store: await storeWith({ papers }) });
   const understood = (text: string) => engine.understand(text, { thisYear: 2026 });
-  expect(await understood('what builds on "learning algorithms"')).toMatchObject({
-    question: { ask: 'descendants', of: { kind: 'topic', text: 'learning algorithms' } },
-  });
-  expect(await understood('what builds on learning algorithms')).toMatchObject({ is: 'not-understood' });
+  for (const name of ['"learning algorithms"', 'learning algorithms']) {
+    expect(await understood(`what builds on ${name}`)).toMatchObject({
+      question: { ask: 'descendants', of: { kind: 'topic', text: 'learning algorithms' } },
+    });
+  }
 });
 
 it.each([

@@ -19,7 +19,8 @@ function rowsOf(file: string): [string, string][] {
 /** "descendants Paxos from=2010". */
 function inShort(understood: Understanding): string {
   if (understood.is !== 'understood') return understood.is === 'several' ? 'choice' : 'none';
-  return [understood.question, ...(understood.next ?? [])].map(questionInShort).join(' then ');
+  const format = understood.export === undefined ? '' : ` export=${understood.export}`;
+  return [understood.question, ...(understood.next ?? [])].map(questionInShort).join(' then ') + format;
 }
 
 function questionInShort(question: Question): string {
@@ -82,7 +83,7 @@ it.each(refused)('refuses "%s" after a preamble too', async (text) => {
 it('offers a reading that drops words, and names them', async () => {
   expect(await understand('I am a student. What builds on Raft in Japan?')).toMatchObject({
     why: 'Stemma cannot take "Japan" into account.',
-    nearest: [{ ask: 'descendants', of: { text: 'Raft' } }],
+    nearest: [{ ask: 'descendants', of: { text: 'Raft' } }, { ask: 'prerequisites' }, { ask: 'paper' }],
   });
 });
 
@@ -90,4 +91,23 @@ it('names the unknown subject of a plan', async () => {
   expect(await understand('I am a student. Study plan for cooking in 4 weeks')).toMatchObject({
     why: 'Nothing in this graph is called "cooking".',
   });
+});
+
+it.each([
+  ['is Raft still relevant', 'Raft'],
+  ['stream processing tutorial video', 'stream processing'],
+  ['key papers on marine consensus', 'consensus'],
+])('offers questions about the known subject of "%s"', async (text, subject) => {
+  const { nearest } = await understand(text);
+  expect(nearest.slice(0, 2)).toMatchObject([{ of: { text: subject } }, { of: { text: subject } }]);
+});
+
+it.each([
+  ['what should I read first about marine consensus', 'marine consensus'],
+  ['recent papers on beekeeping', 'beekeeping'],
+  ['beekeeping', 'beekeeping'],
+  ['is Raft still relevant', undefined],
+  ['how do I install beekeeping', undefined],
+])('takes the subject of "%s" for one to fetch: %s', async (text, unknown) => {
+  expect((await understand(text)).unknown).toBe(unknown);
 });

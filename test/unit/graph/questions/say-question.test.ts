@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Question, question as questionSchema } from '../../../../graph/answers/question.ts';
 import type { Subject } from '../../../../graph/answers/study.ts';
+import { storedModel } from '../../../../graph/engine/names/stored-model.ts';
 import { fold } from '../../../../graph/model/folding.ts';
 import type { Names } from '../../../../graph/questions/names.ts';
 import { sayQuestion } from '../../../../graph/questions/say-question.ts';
@@ -84,7 +85,7 @@ describe('a question said in words', () => {
     await fc.assert(
       fc.asyncProperty(anyQuestion, async (question) => {
         const said = sayQuestion(question);
-        expect(await understand(said, namesOf(question), { thisYear: 2026 }), said).toMatchObject({
+        expect(await understand(said, namesOf(question), storedModel(), { thisYear: 2026 }), said).toMatchObject({
           is: 'understood',
           question,
         });
