@@ -38,7 +38,8 @@ test('a list is pasted, reviewed and shown with the keyboard alone', async ({ pa
   await page.getByRole('button', { name: 'Add papers' }).press('Enter');
   await expect(page.getByRole('textbox', { name: /Titles, references/ })).toBeFocused();
   await page.keyboard.insertText(lines.join('\n'));
-  await page.keyboard.press('Control+Enter');
+  await page.getByLabel('Add to the demo').press('Space');
+  await page.getByRole('button', { name: 'Add', exact: true }).press('Enter');
   await page.getByLabel(/STEMMA_TOKEN/).focus();
   await page.keyboard.type('open-sesame-please');
   await page.keyboard.press('Enter');

@@ -208,8 +208,10 @@ export const journeys: readonly Journey[] = [
       await expect(page.getByRole('textbox', { name: /^Titles, references/ })).toBeFocused();
       await hand.give(lines);
     },
-    async arrive(page) {
-      await expect(heading(page, /^2 found/)).toBeVisible();
+    async arrive(page, field) {
+      // Beside the demo they get a workspace of their own.
+      if (field === demo) await expect(page).toHaveURL(/\/w\//);
+      await expect(field === demo ? page.getByText(/^\d+ papers/).first() : heading(page, /^2 found/)).toBeVisible();
       await ready(page);
     },
   },

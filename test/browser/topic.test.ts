@@ -1,4 +1,4 @@
-/** From the demo to a field of one's own, against the mock server: by a topic, and by a paper. */
+/** From the demo to a field of one's own, against the mock server, by a topic. */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -72,17 +72,4 @@ test('a topic without hits leaves no workspace, and one with several meanings of
   await picture(page, 'topic-meanings');
   await page.getByRole('button', { name: 'vision transformer' }).click();
   await page.waitForURL(/\/w\/vision-transformer\/\?story=vision/, job);
-});
-
-test('a pasted DOI of another field moves to a workspace of its own with one click', async ({ page }) => {
-  await open(page, server.url);
-  await box(page).fill(power[12]!.doi!);
-  await box(page).press('Enter');
-  const move = page.getByRole('button', { name: 'Move them to a new workspace' });
-  await expect(page.getByRole('heading', { name: /^Family tree/ })).toBeVisible(job);
-  await picture(page, 'topic-paper-offer');
-  await move.click();
-  await page.waitForURL(/\/w\/stable-fields-type\/\?stemma=/, job);
-  await expect(page.getByRole('heading', { name: /^Family tree/ })).toBeVisible();
-  expect((await get('/api/stats')).papers).toBe(demoPapers);
 });

@@ -26,7 +26,8 @@ test('an unrelated list moves to a workspace of its own, which is then renamed a
     const { papers } = await get('/api/stats');
     await page.goto(server.url);
     await click('Add papers');
-    await page.locator('input[type=file]').first().setInputFiles(join(field, 'list.md'));
+    await page.getByLabel('Add to the demo').check();
+    await page.getByLabel('Choose files').setInputFiles(join(field, 'list.md'));
     await page.getByRole('button', { name: 'Move them to a new workspace' }).waitFor({ timeout: 120_000 });
     const requests = mock.log.length;
     await picture(page, 'workspace-offer');

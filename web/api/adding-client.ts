@@ -2,7 +2,8 @@
 import type { Answer } from '../../graph/answers/answer.ts';
 import type { newListBody, runningJob } from '../../server/schemas/jobs.ts';
 import type { decided, decisionBody, reviewPage } from '../../server/schemas/review.ts';
-import { ApiError, besidePage, jsonBody, sender } from './request.ts';
+import type { ListWithEntries } from './client.ts';
+import { ApiError, besidePage, jsonBody, type Send, sender } from './request.ts';
 
 export type NewList = Answer<typeof newListBody>;
 export type RunningJob = Answer<typeof runningJob>;
@@ -37,22 +38,26 @@ export interface AddingApi {
   /** Removes a list, and the papers that no other list leads to. */
   remove(list: string): Promise<void>;
   stop(job: string): Promise<void>;
+  list(id: string): Promise<ListWithEntries>;
   review(list: string): Promise<readonly ReviewItem[]>;
   decide(list: string, decision: Decision): Promise<Decided>;
 }
 
-/** @param page the path of another workspace's page */
-export function createAddingApi(ask: typeof fetch = (...request) => fetch(...request), page?: string): AddingApi {
-  const send = sender(ask, page);
+/** @param page gives the path of another workspace's page */
+export function createAddingApi(
+  ask: typeof fetch = (...request) => fetch(...request),
+  page: () => string | undefined = () => undefined,
+): AddingApi {
+  const send: Send = (address, init) => sender(ask, page())(address, init);
   const post = async <T>(address: string, body: unknown) => (await (await send(address, jsonBody(body))).json()) as T;
   const listPath = (id: string, rest: string) => `/api/lists/${encodeURIComponent(id)}/${rest}`;
   const finish = async (job: RunningJob) => {
-    const { status, problem } = await watch(job, () => {}, page);
+    const { status, problem } = await watch(job, () => {}, page());
     if (status !== 'done') throw new ApiError('internal', problem ?? 'The job was stopped.');
   };
   return {
     add: (list) => post('/api/lists', list),
-    watch: (job, onChange) => watch(job, onChange, page),
+    watch: (job, onChange) => watch(job, onChange, page()),
     finish,
     start: post,
     hasDemo: async (signal) =>
@@ -62,6 +67,7 @@ export function createAddingApi(ask: typeof fetch = (...request) => fetch(...req
     stop: async (job) => {
       await send(`/api/jobs/${encodeURIComponent(job)}/cancel`, { method: 'POST' });
     },
+    list: async (id) => (await send(`/api/lists/${encodeURIComponent(id)}`, {})).json(),
     review: async (list) => {
       const response = await send(listPath(list, 'review'), {});
       return ((await response.json()) as { items: readonly ReviewItem[] }).items;

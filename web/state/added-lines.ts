@@ -78,16 +78,17 @@ export function singlePaper(list: AddedList | undefined): string | null {
 }
 
 /** What it takes to move a list that was just added to another workspace; null until it is read. */
-export function movableOf(list: AddedList): JustAdded | null {
+export function movableOf(list: AddedList): Omit<JustAdded, 'name'> | null {
   const { given, job, read } = list;
   if (read === null || job === null) return null;
   const sent = given.text === undefined ? 1 : ownLines(given, job.lines).length;
   const isWhole =
     (given.adds !== true || read.entries.length <= sent) && read.entries.every(({ decidedBy }) => decidedBy === 'rule');
-  // Papers that are added one by one are in a list that says nothing of their subject.
-  const isOneByOne = given.adds === true && given.name === read.title;
-  const name = (isOneByOne ? groupsOf(list).found[0]?.paper.title : undefined) ?? read.title;
-  return { given, list: read, isWhole, name };
+  return { given, list: read, isWhole };
+}
+
+export function warningsOf({ job }: AddedList): readonly string[] {
+  return (job?.report as JobReport | null)?.lists[0]?.warnings ?? [];
 }
 
 export function withReview(items: readonly ReviewItem[]): ReadonlyMap<string, readonly Candidate[]> {

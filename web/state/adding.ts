@@ -4,7 +4,7 @@ import type { AddingApi, Decision, JobReport, NewList, RunningJob } from '../api
 import type { ListWithEntries } from '../api/client.ts';
 import { ApiError } from '../api/request.ts';
 import { keepToken } from '../api/token.ts';
-import { type AddedList, groupsOf, singlePaper, withReview } from './added-lines.ts';
+import { type AddedList, groupsOf, notLookedUp, singlePaper, withReview } from './added-lines.ts';
 
 export interface Adding {
   readonly lists: ReadonlySignal<readonly AddedList[]>;
@@ -20,6 +20,8 @@ export interface Adding {
   decide(list: string, decision: Decision): Promise<void>;
   /** The entry means none of its candidates. */
   reject(key: string): void;
+  /** The lists are gone, because none of their papers was found. */
+  discard(): void;
   giveToken(token: string): void;
   /** Lets the picture follow. */
   show(): void;
@@ -151,6 +153,13 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
     reject: (key) => {
       lists.value = lists.peek().map((each) => ({ ...each, rejected: new Set([...each.rejected, key]) }));
       showIfSettled();
+    },
+    discard: () => {
+      for (const { given, job } of lists.peek().filter(({ read }) => read !== null))
+        change(given, {
+          read: null,
+          failure: { message: 'No paper was found, so nothing was added.', hint: notLookedUp(job?.report) },
+        });
     },
     giveToken: (token) => {
       keepToken(token);

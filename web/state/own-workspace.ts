@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { NewList } from '../api/adding-client.ts';
 import { type Workspace, workspacesApi } from '../api/workspaces-client.ts';
+import type { Explorer } from './explorer.ts';
 
 export interface JustAdded {
   readonly given: NewList;
@@ -22,10 +23,19 @@ export function proposedWorkspace(title: string): string {
   return [...telling.slice(0, 3).join('-')].slice(0, 40).join('') || 'papers';
 }
 
-/** Creates a workspace named after a title, with a number if the name is taken. */
-export async function createOwnWorkspace(title: string): Promise<Workspace> {
+/** A workspace's name for a title, with a number if the name is taken. */
+export async function freeName(title: string): Promise<string> {
   const [taken, proposed] = [new Set((await workspacesApi.all()).map(({ name }) => name)), proposedWorkspace(title)];
   let name = proposed;
   for (let number = 2; taken.has(name); number++) name = `${proposed}-${number}`;
-  return workspacesApi.create(name);
+  return name;
+}
+
+export async function createOwnWorkspace(title: string): Promise<Workspace> {
+  return workspacesApi.create(await freeName(title));
+}
+
+export async function hasOnlyDemo({ api }: Explorer): Promise<boolean> {
+  const [lists, demo] = await Promise.all([api.lists(), api.demoLists()]);
+  return lists.length > 0 && lists.every(({ id }) => demo.includes(id));
 }

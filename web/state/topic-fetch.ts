@@ -5,7 +5,7 @@ import type { SaidQuestion } from '../api/client.ts';
 import { ApiError, besidePage } from '../api/request.ts';
 import { type Workspace, workspacesApi } from '../api/workspaces-client.ts';
 import type { Explorer } from './explorer.ts';
-import { createOwnWorkspace, justAdded, proposedWorkspace } from './own-workspace.ts';
+import { createOwnWorkspace, hasOnlyDemo, justAdded, proposedWorkspace } from './own-workspace.ts';
 
 export interface WantedTopic {
   /** Empty while the reader has still to name it. */
@@ -38,7 +38,7 @@ export async function fetchTopic(explorer: Explorer, wanted: WantedTopic): Promi
   let own: { workspace: Workspace; isNew: boolean } | null = null;
   try {
     if (await hasOnlyDemo(explorer)) own = await workspaceFor(wanted.words.replace(/\s*\(.*/, ''));
-    const api = createAddingApi(undefined, own?.workspace.path);
+    const api = createAddingApi(undefined, () => own?.workspace.path);
     const given: NewList = { name: wanted.words, text: `topic: ${wanted.words}` };
     const started = await api.add(given);
     show({ job: started, stop: () => void api.stop(started.id).catch(() => {}) });
@@ -56,11 +56,6 @@ export async function fetchTopic(explorer: Explorer, wanted: WantedTopic): Promi
     if (own?.isNew === true) await workspacesApi.remove(own.workspace.name).catch(() => {});
     show({ isRunning: false, error: error instanceof ApiError ? error : new ApiError('internal', String(error)) });
   }
-}
-
-async function hasOnlyDemo({ api }: Explorer): Promise<boolean> {
-  const [lists, demo] = await Promise.all([api.lists(), api.demoLists()]);
-  return lists.length > 0 && lists.every(({ id }) => demo.includes(id));
 }
 
 /** A topic that was fetched before goes to the same workspace again. */

@@ -1,6 +1,6 @@
 /** Fetches a topic: its hits, the references that they share and some recent work. Stores nothing. */
 import type { SourceRecord } from '../../evidence.ts';
-import { type OnIngestEvent, stageProgress } from '../../progress.ts';
+import { type IngestStage, type OnIngestEvent, stageProgress } from '../../progress.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { checkRecords } from '../online/check-records.ts';
 import { type Edge, edgeLists } from '../online/follow-references.ts';
@@ -40,19 +40,25 @@ export async function fetchTopic(
   { sources, thisYear, onEvent }: TopicRequest,
   asking: Asking,
 ): Promise<FetchedTopic> {
-  const during = async <T>(stage: 'search' | 'expand' | 'citations', work: () => Promise<T>): Promise<T> => {
+  /** A stage ends with the number of papers that it found. */
+  const during = async <T>(stage: IngestStage, work: () => Promise<T>, count: (result: T) => number): Promise<T> => {
     stageProgress(stage, onEvent)(0, 1);
     const result = await work();
-    stageProgress(stage, onEvent)(1, 1);
+    stageProgress(stage, onEvent)(count(result), count(result));
     return result;
   };
+  const length = (found: readonly unknown[] = []) => found.length;
   const onWait = (seconds: number): void =>
     onEvent?.({
       type: 'note',
       level: 'info',
       message: `OpenAlex is too busy for searches. Waiting ${seconds} s, as it asks.`,
     });
-  const searched = await during('search', () => searchTopic(words, sources, asking, onWait));
+  const searched = await during(
+    'search',
+    () => searchTopic(words, sources, asking, onWait),
+    (found) => length(found?.hits),
+  );
   if (searched === null) throw notSearched(words, sources);
   const { hits, areGuesses } = searched;
   const citing = hits.filter(({ cites }) => cites.length > 0).length;
@@ -71,9 +77,9 @@ export async function fetchTopic(
     onEvent?.({ type: 'meanings', meanings });
     throw severalMeanings(words, meanings);
   }
-  const cited = await during('expand', () => citedWorks(hits, sources, asking));
+  const cited = await during('expand', () => citedWorks(hits, sources, asking), length);
   if (cited.length === 0) throw notSearched(words, sources);
-  const recent = await during('citations', () => recentWorks(cited, sources, asking, thisYear));
+  const recent = await during('citations', () => recentWorks(cited, sources, asking, thisYear), length);
   const { found } = asking;
   const works = found.related(
     [...hits, ...cited]

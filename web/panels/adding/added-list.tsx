@@ -1,6 +1,6 @@
 /** One list that is being added: its lines while they are looked up, then in groups, with what needs a person first. */
 import { useRef } from 'preact/hooks';
-import type { Decision, JobReport } from '../../api/adding-client.ts';
+import type { Decision } from '../../api/adding-client.ts';
 import type { Entry } from '../../api/client.ts';
 import {
   type AddedList,
@@ -11,9 +11,12 @@ import {
   notLookedUp,
   ownLines,
   storingWords,
+  warningsOf,
 } from '../../state/added-lines.ts';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
+import { fieldName } from '../../state/field-name.ts';
+import { newField } from '../../state/first-field.ts';
 import { calledName, count } from '../../state/paper-words.ts';
 import { WorkspaceOffer } from '../workspaces/workspace-offer.tsx';
 import { OpenLine } from './open-line.tsx';
@@ -50,7 +53,7 @@ export function AddedListView(props: Props) {
           ))}
         </ul>
       )}
-      {movable !== null && <WorkspaceOffer {...movable} />}
+      {movable !== null && newField.value === null && <WorkspaceOffer {...movable} name={fieldName([list])} />}
       {read !== null && <Groups {...props} groups={groupsOf(list)} listId={read.id} />}
     </section>
   );
@@ -84,7 +87,7 @@ function Groups({
   const { actions } = useExplorer();
   const groups = useRef<HTMLDivElement>(null);
   const incomplete = notLookedUp(list.job?.report);
-  const warnings = (list.job?.report as JobReport | null)?.lists[0]?.warnings ?? [];
+  const warnings = warningsOf(list);
   const fresh = found.filter(({ isNew }) => isNew).length;
   const settle = async (entry: Entry, decision: Omit<Decision, 'key'>, said: string) => {
     await adding.decide(listId, { key: entry.key, ...decision });

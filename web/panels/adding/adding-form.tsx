@@ -2,9 +2,13 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { topicIn } from '../../../graph/model/topic.ts';
+import type { NewList } from '../../api/adding-client.ts';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
+import { addsToDemo, finishField, newField } from '../../state/first-field.ts';
+import { hasOnlyDemo } from '../../state/own-workspace.ts';
 import { fetchTopic } from '../../state/topic-fetch.ts';
+import { useLoaded } from '../use-loaded.ts';
 import { droppedFiles } from './dropped-files.ts';
 import { fileLists, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
 
@@ -19,6 +23,7 @@ export function AddingForm({ adding, text }: Props) {
   const pasted = useSignal(text);
   const name = useSignal('');
   const failure = useSignal<string | null>(null);
+  const [isDemo] = useLoaded('demo', () => hasOnlyDemo(explorer));
   useEffect(() => {
     if (text === '') return;
     pasted.value = text;
@@ -32,15 +37,16 @@ export function AddingForm({ adding, text }: Props) {
   const submit = () => {
     if (pasted.value.trim() === '') return;
     const words = topicIn(pasted.value);
-    if (words === null) void adding.add([givenList(pasted.value, name.value.trim() || proposed)]);
+    if (words === null) void add([[givenList(pasted.value, name.value.trim() || proposed)]]);
     else void fetchTopic(explorer, { words });
     pasted.value = '';
     name.value = '';
   };
-  const addFiles = async (files: Iterable<File>) => {
+  const add = async (batches: Iterable<NewList[]> | AsyncIterable<NewList[]>) => {
     failure.value = null;
     try {
-      for await (const lists of fileLists([...files])) await adding.add(lists);
+      for await (const lists of batches) await adding.add(lists);
+      await finishField(explorer, adding);
     } catch (error) {
       failure.value = error instanceof Error ? error.message : String(error);
     }
@@ -49,7 +55,7 @@ export function AddingForm({ adding, text }: Props) {
     const files = droppedFiles.value;
     if (files.length === 0) return;
     droppedFiles.value = [];
-    void addFiles(files);
+    void add(fileLists(files));
   });
   return (
     <form
@@ -91,6 +97,18 @@ export function AddingForm({ adding, text }: Props) {
           />
         </label>
       )}
+      {isDemo.value.value === true && newField.value === null && (
+        <label class="adding-demo">
+          <input
+            type="checkbox"
+            checked={addsToDemo.value}
+            onChange={({ currentTarget }) => {
+              addsToDemo.value = currentTarget.checked;
+            }}
+          />
+          Add to the demo, not to a new workspace
+        </label>
+      )}
       <div class="button-row">
         <button type="submit" class="button is-main" disabled={pasted.value.trim() === ''}>
           Add
@@ -101,7 +119,7 @@ export function AddingForm({ adding, text }: Props) {
             type="file"
             multiple
             onChange={(event) => {
-              void addFiles(event.currentTarget.files ?? []);
+              void add(fileLists([...(event.currentTarget.files ?? [])]));
               event.currentTarget.value = '';
             }}
           />

@@ -1,13 +1,14 @@
 /** Adding papers: what is pasted, dropped or named by its address, then what became of it, with what needs a person first. */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { createAddingApi } from '../../api/adding-client.ts';
 import { listOf } from '../../questions/list.ts';
 import { stemmaOf } from '../../questions/stemma.ts';
 import { type AddedList, groupsOf, movableOf, ownLines } from '../../state/added-lines.ts';
 import { type Adding, createAdding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Explorer } from '../../state/explorer.ts';
+import { fieldName } from '../../state/field-name.ts';
+import { fieldUrl, firstFieldApi, newField } from '../../state/first-field.ts';
 import { justAdded } from '../../state/own-workspace.ts';
 import { count } from '../../state/paper-words.ts';
 import { TokenForm } from '../token-form.tsx';
@@ -19,14 +20,17 @@ import './adding.css';
 let store: Adding | null = null;
 
 /** Begins with the first list and lasts as long as the page. */
-function addingOf({ api, actions }: Explorer): Adding {
+function addingOf(explorer: Explorer): Adding {
+  const [{ actions }, api] = [explorer, firstFieldApi(explorer)];
   store ??= createAdding({
-    api: createAddingApi(),
-    list: (id) => api.list(id),
+    api,
+    list: api.list,
     onShow: (list, paper) => {
+      if (newField.peek() !== null) return;
       if (paper !== null) {
         actions.ask(stemmaOf([paper], { way: 'both' }));
-        justAdded.value = movableOf(store!.lists.peek().at(-1)!);
+        const added = store!.lists.peek().at(-1)!;
+        justAdded.value = { ...movableOf(added)!, name: fieldName([added]) };
       } else if (list !== null) {
         actions.ask(listOf({ readingList: list }));
         // What was added stays beside the picture until it is closed.
@@ -91,10 +95,18 @@ export function AddingPanel() {
           Add more
         </button>
       )}
+      {newField.value?.isNamed === false && <p class="muted">They go into a new workspace, apart from the demo.</p>}
       {[...lists].reverse().map((list) => (
         <AddedListView key={list.given} list={list} adding={adding} />
       ))}
-      {adding.isBehind.value && (
+      {newField.value?.isNamed === true && (
+        <p class="adding-behind">
+          <a class="button is-main" href={fieldUrl(explorer, adding)}>
+            Open the workspace {newField.value.workspace.name}
+          </a>
+        </p>
+      )}
+      {adding.isBehind.value && newField.value === null && (
         <p class="adding-behind">
           The picture follows when everything is reviewed.{' '}
           <button type="button" class="button" onClick={() => adding.show()}>

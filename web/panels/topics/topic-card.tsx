@@ -5,6 +5,7 @@ import type { RunningJob } from '../../api/adding-client.ts';
 import { keepToken } from '../../api/token.ts';
 import { doneShare } from '../../state/added-lines.ts';
 import { useExplorer } from '../../state/context.ts';
+import { count } from '../../state/paper-words.ts';
 import { fetchTopic, type TopicFetch, topicFetch } from '../../state/topic-fetch.ts';
 import { TokenForm } from '../token-form.tsx';
 import '../growing/growing.css';
@@ -15,10 +16,24 @@ const steps: Partial<Record<RunningJob['progress'][number]['stage'], string>> = 
   citations: 'Adding recent work …',
 };
 
+const finds = { search: 'on the topic', expand: 'that they cite', citations: 'of recent years' } as const;
+
+/** "212 papers on the topic, 96 that they cite": a finished stage has counted what it found. */
+function foundSoFar({ progress }: RunningJob): string {
+  const found = Object.entries(finds).flatMap(([name, words], at) => {
+    const done = progress.find(({ stage }) => stage === name)?.done ?? 0;
+    return done === 0 ? [] : `${at === 0 ? count(done, 'paper') : done} ${words}`;
+  });
+  return found.length === 0 ? '' : `Found ${found.join(', ')}. `;
+}
+
 export function TopicCard({ state }: { readonly state: TopicFetch }) {
   const explorer = useExplorer();
   const card = useRef<HTMLElement>(null);
   const { words, asked, isRunning, job, error } = state;
+  // The list is read once the topic is fetched, and then uses the same stages for other counts.
+  const found = useRef('');
+  if (job?.progress.some(({ stage }) => stage === 'read') !== true) found.current = job === null ? '' : foundSoFar(job);
   const meanings = isRunning ? undefined : job?.meanings;
   useEffect(() => {
     card.current!.querySelector<HTMLElement>('input, button')?.focus();
@@ -50,6 +65,7 @@ export function TopicCard({ state }: { readonly state: TopicFetch }) {
           </button>
         </p>
         <p class="muted" role="status">
+          {found.current}
           {steps[stage] ?? 'Building the graph …'}
         </p>
       </section>

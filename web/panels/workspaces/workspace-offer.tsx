@@ -24,7 +24,7 @@ export function WorkspaceOffer({ given, list, isWhole, name, isBesideAnswer = fa
     isBusy.value = true;
     try {
       created.current ??= await createOwnWorkspace(name);
-      const there = createAddingApi(undefined, created.current.path);
+      const there = createAddingApi(undefined, () => created.current!.path);
       await there.finish(await there.add(given));
       if (isWhole) await createAddingApi().remove(list.id);
       location.assign(created.current.path + answer.current);

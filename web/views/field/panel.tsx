@@ -28,7 +28,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
   const ask = (of: Parameters<typeof listOf>[0]) => actions.ask(listOf(of, question.papers));
   return (
     <>
-      <Heading>{shownLists.length === 1 ? shownLists[0]!.title : 'The whole field'}</Heading>
+      <Heading>{titleOf(shownLists.map(({ title }) => title))}</Heading>
       <p class="muted">{whatIsDrawn(answer, total, clusters.value.length)}</p>
       <Examples />
       {!clustersSettled.value && <p class="muted">Looking for clusters …</p>}
@@ -89,6 +89,16 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
       <FieldJobs />
     </>
   );
+}
+
+/** A list's title of one word is most likely the name of a file: the workspace's name says more. */
+function titleOf(titles: readonly string[]): string {
+  const workspace = /\/w\/(?!default\/)([^/]+)\/$/.exec(location.pathname)?.[1];
+  const own = titles.length === 1 ? titles[0]! : undefined;
+  if (workspace === undefined || own?.includes(' ')) return own ?? 'The whole field';
+  return decodeURIComponent(workspace)
+    .replace(/-/g, ' ')
+    .replace(/^./, (letter) => letter.toUpperCase());
 }
 
 /** Key papers say what a cluster holds only if they have short names. Else the names of its parts do. */
