@@ -2,8 +2,7 @@
 import { FreePlaces } from '../layouts/free-places.ts';
 import { flagLine, flagOffset } from '../layouts/landmark-layout.ts';
 import { wrapText } from '../layouts/wrap-text.ts';
-import type { LabelAnchor } from './label-anchors.ts';
-import type { MapModel, NodeLook } from './map-model.ts';
+import type { LabelAnchor, MapModel, NodeLook } from './map-model.ts';
 import type { MeasureText } from './shapes.ts';
 
 /** In pixels: the widest title of a flag. */

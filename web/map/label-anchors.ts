@@ -6,7 +6,7 @@ import { labelOffset } from '../layouts/stemma-layout.ts';
 import { minTitleRoom, roomInMap } from '../layouts/title-room.ts';
 import type { MapColors } from './colors.ts';
 import { flagAnchors } from './flag-anchors.ts';
-import type { MapModel } from './map-model.ts';
+import type { LabelAnchor, MapModel } from './map-model.ts';
 import type { MeasureText, Run } from './shapes.ts';
 
 export const fieldFontSize = 11;
@@ -18,18 +18,6 @@ const boldIsWider = 1.12;
 export const widthOfLetter = 6.5;
 /** Maps and networks show titles from this zoom on, up to this length. */
 const titles = { fromZoom: 1.5, maxLength: 70 } as const;
-
-/** Where a label begins or, with `left` as its side, ends. */
-export interface LabelAnchor {
-  readonly id: string;
-  readonly x: number;
-  readonly y: number;
-  readonly side: 'left' | 'right';
-  /** As much of the title as fits at this zoom. */
-  readonly note?: string;
-  /** On a pole at `x`, which ends at `foot`, with the lines of its title under the name. */
-  readonly flag?: { readonly x: number; readonly foot: number; readonly title: readonly string[] };
-}
 
 /** Returns the lines of a label, each from left to right: the name next to the mark, the title away from it, "12 more" last. */
 export function labelRuns(

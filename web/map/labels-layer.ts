@@ -6,8 +6,8 @@ import type { Box } from '../layouts/free-places.ts';
 import { flagLine } from '../layouts/landmark-layout.ts';
 import { isThemed, isTree } from '../layouts/scene.ts';
 import { colorOfSlot, type MapColors } from './colors.ts';
-import { fieldFontSize, type LabelAnchor, labelAnchors, labelRuns, widthOfLetter } from './label-anchors.ts';
-import type { MapMarks, MapModel } from './map-model.ts';
+import { fieldFontSize, labelAnchors, labelRuns, widthOfLetter } from './label-anchors.ts';
+import type { LabelAnchor, MapMarks, MapModel } from './map-model.ts';
 import type { MeasureText, Shape, Viewport } from './shapes.ts';
 
 /** In pixels of the screen. */

@@ -60,3 +60,15 @@ export interface MapMarks {
   /** Papers that the reader has read: they have a tick. */
   readonly read: ReadonlySet<string>;
 }
+
+/** Where a label begins or, with `left` as its side, ends. */
+export interface LabelAnchor {
+  readonly id: string;
+  readonly x: number;
+  readonly y: number;
+  readonly side: 'left' | 'right';
+  /** As much of the title as fits at this zoom. */
+  readonly note?: string;
+  /** On a pole at `x`, which ends at `foot`, with the lines of its title under the name. */
+  readonly flag?: { readonly x: number; readonly foot: number; readonly title: readonly string[] };
+}
