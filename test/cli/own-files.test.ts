@@ -65,9 +65,12 @@ it("an ingest says which keys the user's keys replace, and the former ones still
     `1 citation key changed: ${former} is now Mine_1.`,
   );
   expect((await stemma('ingest mine.bib --no-bundled-lookup')).stdout).not.toContain('citation key');
-  for (const key of [former, 'Mine_1']) {
+  for (const [key, other] of [
+    [former, 'Mine_1'],
+    ['Mine_1', former],
+  ]) {
     const { stdout } = await stemma(`export --format biblatex --ids ${key}`);
-    expect(stdout).toMatch(new RegExp(`^@article\\{Mine_1,.*ids = \\{${former}\\}`, 's'));
+    expect(stdout).toMatch(new RegExp(`^@article\\{${key},.*ids = \\{${other}\\}`, 's'));
   }
   expect((await stemma(`export --ids ${former}`)).stdout).not.toContain('ids =');
 });
@@ -100,6 +103,7 @@ it('a leading ~ is the home folder, also where the shell leaves it, and check wr
   const run = (line) => runCli(line.split(' '), { home, env: { HOME: home }, cwd: join(home, 'exports') });
   await run('check ~/own.bib --no-links --format json --output ~/found.json');
   expect(JSON.parse(readFileSync(join(home, 'found.json'), 'utf8')).list.id).toBe('own');
+  await run('ingest ~/own.bib --no-bundled-lookup');
   await run('export --all --output=~/all.bib');
   expect(readFileSync(join(home, 'all.bib'), 'utf8')).toContain('Fog Signals');
 });
