@@ -3,7 +3,7 @@
  * every unit, and fills time that the list leaves over with related papers.
  */
 import type { Material } from '../../../answers/study.ts';
-import { type PaperFacts, renown } from '../../../lineage/facts/paper-facts.ts';
+import { hasRole, isWork, type PaperFacts, renown } from '../../../lineage/facts/paper-facts.ts';
 import { knownWords, titleHas } from '../../../lineage/facts/title-words.ts';
 import { completeList } from '../../../lineage/similarity/complete-list.ts';
 import { isRetelling } from '../../../lineage/similarity/likeness.ts';
@@ -42,7 +42,7 @@ export async function courseFor(
   const { graph } = loaded;
   const facts = await loaded.facts([]);
   const worthOf = (paper: number): number =>
-    Math.log2(2 + renown(graph, facts, paper)) + (wishes.listed.has(paper) ? listedBonus : 0);
+    Math.log2(2 + renown(graph, facts, paper)) + (wishes.preferred.has(paper) ? listedBonus : 0);
   const course = { ...wishes, known: new Set([...wishes.known, ...wishes.skipped]), loaded, facts, worthOf };
   const entries = await entriesCalled(store, name);
   const entryOf = await entriesByPaper(store, loaded, entries);
@@ -110,11 +110,11 @@ async function entriesByPaper(
   return entryOf;
 }
 
-/** Returns the subject's papers that are left to read, best first. A listed paper needs no record of its own. */
+/** Returns the subject's papers that are left to read, best first. They need no record of their own. */
 function ownPapers({ facts, topic, known, worthOf }: Course, entryOf: ReadonlyMap<number, ListLine>): number[] {
   const isReadable = (paper: number): boolean => {
     const kind = entryOf.get(paper)?.kind;
-    if (kind === undefined) return isWorthReading(facts, paper);
+    if (kind === undefined) return isWork(facts, paper) && !hasRole(facts, paper, 'tool') && !isConsulted(facts, paper);
     return kind !== 'book' && kind !== 'thesis' && !isConsulted(facts, paper);
   };
   const all = [...new Set([...topic.members.keys(), ...entryOf.keys()])].filter((paper) => !known.has(paper));
@@ -137,7 +137,7 @@ async function unitsOf(
     own.map((paper) => [paper, 1 / own.length]),
   )
     .map(([paper]) => paper)
-    .filter((paper) => isWorthReading(facts, paper) && !known.has(paper))
+    .filter((paper) => isWorthReading(facts, paper) && !hasRole(facts, paper, 'tool') && !known.has(paper))
     .slice(0, Math.min(max.related, 5 * own.length));
   const all = [...new Set([...own, ...included, ...related])];
   const sectionOf = new Map(

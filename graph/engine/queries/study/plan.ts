@@ -130,12 +130,14 @@ export async function planFor(
 async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery): Promise<StudyWishes> {
   const known = await papersIfThere(store, query.known ?? []);
   const skipped = await findPapers(store, query.skip?.map(typicalPaper) ?? []);
+  const listed = await listedPapers(store, loaded);
   return {
     topic: await subjectTopic(store, loaded, query.of),
     known: new Set(known.flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? [])),
     included: (await findPapers(store, query.include?.map(typicalPaper) ?? [])).map(({ id }) => numberOf(loaded, id)),
     skipped: new Set(skipped.flatMap(({ id }) => loaded.graph.ids.numberOf(id) ?? [])),
-    listed: await listedPapers(store, loaded),
+    listed,
+    preferred: 2 * listed.size < recordedPapers(loaded.graph).length ? listed : new Set(),
     time: timeOf(query),
     more: query.more ?? 0,
   };
@@ -145,7 +147,7 @@ async function wishesOf(store: GraphStore, loaded: LoadedGraph, query: PlanQuery
 function syllabusFor(
   graph: CitationGraph,
   facts: PaperFacts,
-  { topic, known, included, skipped, listed, time, more }: StudyWishes,
+  { topic, known, included, skipped, preferred, time, more }: StudyWishes,
   { systems = [], questions }: PlanHelp,
 ): Syllabus {
   const goal = onlyPaper(topic);
@@ -154,9 +156,7 @@ function syllabusFor(
   const choose = (options: TopicOptions) =>
     goal === null ? ofTopic(graph, facts, topic, options) : withFoundations(graph, facts, goal, options);
   const limit = goal === null ? papersOfTopic[topic.isCurated ? 'curated' : 'other'] : papersBeforeGoal;
-  // An export lists all its records, which says nothing for any of them.
-  const preferred = 2 * listed.size < recordedPapers(graph).length ? { listed } : {};
-  const choice = chooseWith(choose, { limit, known, systemsOn, ...preferred }, more, skipped);
+  const choice = chooseWith(choose, { limit, known, systemsOn, listed: preferred }, more, skipped);
   const named = included.filter((paper) => paper !== goal && !skipped.has(paper));
   const optional = choice.filter(({ paper }) => !named.includes(paper));
   const fitting = affordable(optional, goal === null ? named : [...named, goal], time, (paper) =>

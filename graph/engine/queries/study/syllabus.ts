@@ -28,6 +28,8 @@ export interface StudyWishes {
   /** Left out; unlike known papers, they say nothing about what else the reader needs. */
   readonly skipped: ReadonlySet<number>;
   readonly listed: ReadonlySet<number>;
+  /** The listed papers, unless they are most records: an export lists all, which says nothing for any of them. */
+  readonly preferred: ReadonlySet<number>;
   readonly time: StudyTime;
   readonly more: number;
 }

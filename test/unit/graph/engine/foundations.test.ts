@@ -119,6 +119,12 @@ it("has the foundations among a paper's references in its plan", async () => {
   expect(idsOf(await planOf('x:tiger3'))).toEqual(expect.arrayContaining(['x:Efford', 'x:Royle', 'x:tiger0']));
 });
 
+it('has the classics without a record in a course on the whole field, and no tools', async () => {
+  const ids = idsOf(await planOf('the whole field'));
+  expect(ids).toEqual(expect.arrayContaining(['x:Efford', 'x:Jolly']));
+  expect(ids).not.toContain('x:Program');
+});
+
 it('shows the most cited works on the map, with a record or without', async () => {
   const { papers: shown } = await engine.field({ limit: 15 });
   expect(idsOf(shown)).toEqual(expect.arrayContaining(['x:Efford', 'x:Jolly']));
