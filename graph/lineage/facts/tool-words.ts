@@ -6,7 +6,7 @@ const toolWords =
 const program = /\b(?:in|with|using) R\b|^R\b:? (?:a )?lang|\bstat\w* softw|\busers? ?(?:manual|man\b)/i;
 /** Scales and checklists are cited by whoever measures with them. */
 const instrument =
-  /\b(?:psychometric|checklist|screening scale|(?:brief|retrospective) measure\b)|(?<!-|\b(?:at|to|of|large|small|fine|landscape) )\b(?:scale|inventory)(?::| \(|\.?$)|\b(?:develop|valid|reliab).*(?<!-)\b(?:scale|inventory|self-report measure)\b(?!-)/i;
+  /\b(?:psychometric|checklist|(?:screening|symptom) scale|(?:brief|retrospective) measure\b)|(?<!-|\b(?:at|to|of|large|small|fine|landscape) )\b(?:scale|inventory)(?::| \(|\.?$)|\b(?:develop|valid|reliab).*(?<!-)\b(?:scale|inventory|self-report measure)\b(?!-)/i;
 const toolVenue = /^(?:sci(?:entific)? data|data(?: in)? brief|data|softwarex)$|\b(?:stat\w*|open source) softw/i;
 
 export function isToolVenue(venue: string): boolean {

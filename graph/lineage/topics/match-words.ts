@@ -72,7 +72,7 @@ export function matchWords(graph: CitationGraph, texts: PaperTexts, text: string
   });
   const [, best] = scored.find(([paper]) => !isStub(graph, paper)) ?? scored[0] ?? [0, 1];
   // Any word of a description may be the field's own, but one with an acronym is a fixed term.
-  const isName = found.phrase.papers.length > 0 || words.length <= 3;
+  const isName = found.phrase.papers.length > 0;
   const isFixed = acronyms.some(({ first, last }) => last - first + 1 === words.length);
   const halves = isName && !isFixed ? halvesOf(found) : [];
   return withSums(graph, (covered) => {
