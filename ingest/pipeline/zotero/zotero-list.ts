@@ -8,9 +8,9 @@ import { presentItems, type Zotero } from '../../sources/zotero/zotero-items.ts'
 import type { ListText } from '../list-input.ts';
 import { localPdf } from '../pdfs/pdf-files.ts';
 
-/** Whether a list's name or origin is `zotero:`, `zotero:COLLECTION` or `zotero:group/NAME[/COLLECTION]`. */
+/** Whether a name or origin is `zotero:`, `zotero:COLLECTION` or `zotero:group/NAME[/COLLECTION]`. "Zotero: A …" is a title. */
 export function isZotero(name: string): boolean {
-  return /^\s*zotero:(?!\/\/)[^\n]*\s*$/i.test(name);
+  return /^(?:zotero:|Zotero:(?! ))(?!\/\/)[^\n]*$/.test(name.trim());
 }
 
 /**

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readGivenLists } from '../../../../ingest/pipeline/list-input.ts';
 import { planSending } from '../../../../ingest/pipeline/zotero/send-to-zotero.ts';
-import { zoteroList } from '../../../../ingest/pipeline/zotero/zotero-list.ts';
+import { isZotero, zoteroList } from '../../../../ingest/pipeline/zotero/zotero-list.ts';
 import { ZoteroApi } from '../../../../ingest/sources/zotero/zotero-api.ts';
 import { startZotero } from '../../../standin/zotero.ts';
 import { temporaryFolder } from '../../../support/temporary-store.ts';
@@ -63,6 +63,17 @@ describe('reading Zotero again', () => {
 });
 
 describe('the name of a Zotero list', () => {
+  it('is no title, link or text of several lines', () => {
+    const names = [
+      'zotero:',
+      'Zotero:Thesis\n',
+      'Zotero: A tool for researchers',
+      'zotero://select/library',
+      'zotero:\nPaxos',
+    ];
+    expect(names.filter(isZotero)).toEqual(names.slice(0, 2));
+  });
+
   it('finds a collection by name, path or key, and keeps its origin when it is renamed', async () => {
     const { mock, read } = await running();
     const [thesis, talks] = ['Ph.D', 'Talks'].map((name) => mock.own.collection(name));
@@ -74,7 +85,7 @@ describe('the name of a Zotero list', () => {
     ])
       mock.own.save(article(title, { collections: [of] }));
     expect((await read()).titles).toEqual(['Ph.D > A', 'Ph.D > I/O > B', 'Talks > I/O > C']);
-    expect(await read('Zotero: ph.d')).toMatchObject({ origin: `zotero:${thesis}`, titles: ['A', 'I/O > B'] });
+    expect(await read('zotero: ph.d')).toMatchObject({ origin: `zotero:${thesis}`, titles: ['A', 'I/O > B'] });
     expect((await read('zotero:Talks / I/O')).titles).toEqual(['C']);
     await expect(read('zotero:I/O')).rejects.toThrow('several collections');
     mock.own.save({ key: thesis, name: 'Book' }, mock.own.collections);
