@@ -1,8 +1,12 @@
-/** What the reader keeps in the library: collections, notes, and the papers skipped in a plan or added to it. */
+/** What the reader keeps in the library: collections, notes, and the papers skipped in a plan or added to it; and in Zotero. */
 import type { Collection, CollectionSummary, PlanChoices } from '../../graph/answers/saved.ts';
 import { jsonBody, type Send } from './request.ts';
 
 export type { CollectionSummary, PlanChoices };
+
+export type SentToZotero = { readonly target: string } & Readonly<
+  Record<'lacking' | 'owned' | 'untitled' | 'added', number>
+>;
 
 type Ids = readonly string[];
 
@@ -23,6 +27,9 @@ export function savedApi(send: Send) {
     /** `keepalive` lets a note arrive that was typed just before the page closed. */
     writeNote: (id: string, text: string) =>
       send(`/api/notes/${encodeURIComponent(id)}`, { ...jsonBody({ text }), method: 'PUT', keepalive: true }),
+    offersZotero: async () => (await json<{ offered: boolean }>('/api/zotero')).offered,
+    /** @param dry only asks what would be added */
+    sendToZotero: (ids: Ids, dry: boolean) => json<SentToZotero>(`/api/zotero/items?dry=${dry}`, 'POST', { ids }),
     planChoices: (of: string) => json<PlanChoices>(choices(of)),
     keepPlanChoices: (of: string, ids: { skip: Ids; include: Ids }) => json<PlanChoices>(choices(of), 'PUT', ids),
   };

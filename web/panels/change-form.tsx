@@ -9,25 +9,29 @@ interface Props {
   /** The label of the button that submits. */
   readonly action: string;
   readonly children: ComponentChildren;
+  /** Submits itself once, when it appears. */
+  readonly startsAtOnce?: boolean;
   onSubmit(fields: FormData): Promise<void>;
   onCancel(): void;
 }
 
-export function ChangeForm({ action, children, onSubmit, onCancel }: Props) {
+export function ChangeForm({ action, children, startsAtOnce, onSubmit, onCancel }: Props) {
   const form = useRef<HTMLFormElement>(null);
   const isBusy = useSignal(false);
   const failure = useSignal<ApiError | null>(null);
   // Without a field the focus goes to Cancel, so that a second Enter removes nothing.
   useEffect(() => form.current!.querySelector<HTMLElement>('input, [type=button]')!.focus(), []);
+  useEffect(() => void (startsAtOnce && form.current!.requestSubmit()), []);
   const submit = async (event: Event) => {
     event.preventDefault();
     if (isBusy.peek()) return;
     const fields = new FormData(form.current!);
     if (fields.has('token')) keepToken(String(fields.get('token')).trim());
     isBusy.value = true;
-    await onSubmit(fields).catch((error: Error) => {
-      failure.value = error instanceof ApiError ? error : new ApiError('internal', error.message);
-    });
+    failure.value = await onSubmit(fields).then(
+      () => null,
+      (error: Error) => (error instanceof ApiError ? error : new ApiError('internal', error.message)),
+    );
     isBusy.value = false;
   };
   const needsToken = failure.value?.code === 'unauthorized';

@@ -11,6 +11,8 @@ export interface MostCitedQuestion extends Omit<MostCitedQuery, 'of' | 'only'> {
   readonly of: string;
   /** Papers of the field drawn at most: the picture stays the field. */
   readonly drawn: number;
+  /** The id of a list whose papers are left out. */
+  readonly notIn?: string;
 }
 
 export type MostCitedShown = Answer & { readonly ranking: MostCitedAnswer };
@@ -26,7 +28,7 @@ export const mostCitedKind: Kind<MostCitedQuestion, MostCitedShown> = {
   ask: 'most-cited',
   opensAs: () => 'list',
   fromAddress(query) {
-    const [of, type] = [query.get('most-cited'), query.get('type')];
+    const [of, type, notIn] = [query.get('most-cited'), query.get('type'), query.get('not-in')];
     if (of === null) return null;
     const [from, to] = [numberIn(query, 'from', 0, 9999), numberIn(query, 'to', 0, 9999)];
     return mostCitedOf(of.trim(), {
@@ -34,13 +36,14 @@ export const mostCitedKind: Kind<MostCitedQuestion, MostCitedShown> = {
       sort: query.get('sort') === 'year' ? 'year' : usual.sort,
       drawn: fieldKind.fromAddress(query)!.papers,
       ...((type === 'book' || type === 'review') && { type }),
+      ...(notIn && { notIn }),
       ...(from !== null && { from }),
       ...(to !== null && to >= (from ?? 0) && { to }),
     });
   },
-  toAddress({ of, limit, sort, type, from, to, drawn }): AddressParts {
+  toAddress({ of, limit, sort, type, from, to, drawn, notIn }): AddressParts {
     const own = { top: limit === usual.limit ? undefined : limit, sort: sort === usual.sort ? undefined : sort };
-    const parts = Object.entries({ ...own, type, from, to });
+    const parts = Object.entries({ ...own, type, from, to, 'not-in': notIn });
     return [
       ['most-cited', of],
       ...parts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])),

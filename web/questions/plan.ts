@@ -91,7 +91,7 @@ export const planKind: Kind<PlanQuestion, PlanAnswer> = {
     },
   ],
   fromAsked: ({ question }: SaidQuestion) => {
-    if (question.ask !== 'plan' && question.ask !== 'prerequisites') return null;
+    if ((question.ask !== 'plan' && question.ask !== 'prerequisites') || 'notIn' in question) return null;
     const { of } = question;
     const { weeks = null, hours = ordinary.hours, include = [], known = [] } = question.ask === 'plan' ? question : {};
     return planOf(of.papers.length === 1 ? of.papers[0]! : of.text, {

@@ -182,7 +182,7 @@ async function fetchTrees(api: Api, question: StemmaQuestion, abort: AbortSignal
 /** Answers that are narrowed by an author or a list are no family trees. */
 function fromAsked({ question }: SaidQuestion): StemmaQuestion | null {
   if (question.ask !== 'descendants' && question.ask !== 'ancestors') return null;
-  if (question.by !== undefined || question.list !== undefined) return null;
+  if (question.by !== undefined || question.list !== undefined || 'notIn' in question) return null;
   const { of, depth = ordinary.depth, from = null, to = null, limit = ordinary.limit, about = '' } = question;
   const way = question.ask === 'ancestors' ? 'up' : 'down';
   return stemmaOf(of.papers.slice(0, mostRoots), { way, depth, from, to, about, limit: Math.min(limit, mostPapers) });

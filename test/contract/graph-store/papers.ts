@@ -28,7 +28,12 @@ const paxos: StoredPaper = storedPaper('doi:10.1145/279227.279229', {
   print: { volume: '16', issue: '2', pages: '133-169', publisher: 'ACM' },
   notes: {
     ...{ adds: 'Paxos', addsSource: 'Semantic Scholar', topics: ['consensus', 'replication'], level: 3 },
-    ...{ pages: 33, words: 15_904, read: ['https://example.org/p.pdf'] },
+    ...{
+      pages: 33,
+      words: 15_904,
+      read: ['https://example.org/p.pdf'],
+      zotero: 'zotero://select/library/items/ABCD2345',
+    },
   },
 });
 

@@ -1,4 +1,5 @@
 /** Where papers are given: text in a field, files by choice or dropped on it. */
+
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { topicIn } from '../../../graph/model/topic.ts';
@@ -9,6 +10,7 @@ import { addsToDemo, finishField, newField } from '../../state/first-field.ts';
 import { hasOnlyDemo } from '../../state/own-workspace.ts';
 import { fetchTopic } from '../../state/topic-fetch.ts';
 import { useLoaded } from '../use-loaded.ts';
+import { useZotero } from '../zotero.tsx';
 import { droppedFiles } from './dropped-files.ts';
 import { fileLists, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
 
@@ -20,6 +22,7 @@ interface Props {
 export function AddingForm({ adding, text }: Props) {
   const explorer = useExplorer();
   const { actions } = explorer;
+  const hasZotero = useZotero();
   const pasted = useSignal(text);
   const name = useSignal('');
   const failure = useSignal<string | null>(null);
@@ -124,6 +127,11 @@ export function AddingForm({ adding, text }: Props) {
             }}
           />
         </label>
+        {hasZotero && (
+          <button type="button" class="button" onClick={() => void add([[{ name: 'Zotero', text: 'zotero:' }]])}>
+            Read my Zotero library
+          </button>
+        )}
         <span class="muted">or drop lists and PDFs on the page</span>
       </div>
       {failure.value !== null && (

@@ -27,6 +27,11 @@ export function PaperActions({ details }: { readonly details: PaperDetails }) {
           Open
         </a>
       )}
+      {details.zotero?.startsWith('zotero://select/') && (
+        <a class="button" href={details.zotero}>
+          Show in Zotero
+        </a>
+      )}
       {!isSystemId(id) && (
         <>
           <button type="button" class="button" onClick={() => actions.markRead(id, !isRead)}>

@@ -153,7 +153,12 @@ function Row(props: ListedPaper & { readonly tabIndex: number }) {
 function WideText({ paper, says, isListed, isRead }: ListedPaper & { readonly isRead: boolean }) {
   const { saved } = useExplorer();
   const isSaved = useComputed(() => saved.ids.value.has(paper.id)).value;
-  const marks = [paper.retracted && 'Retracted', isRead && '✓ Read', isSaved && 'Saved'].filter(Boolean);
+  const marks = [
+    paper.retracted && 'Retracted',
+    isRead && '✓ Read',
+    isSaved && 'Saved',
+    paper.zotero && 'In Zotero',
+  ].filter(Boolean);
   return (
     <>
       <span class="paper-title">
@@ -185,6 +190,7 @@ function OutlineText({ paper, says, isListed }: ListedPaper) {
       </span>
       <span class="muted">
         {isListed && <ListedMark />}
+        {paper.zotero && 'In Zotero · '}
         {isByline && label.endsWith(` ${paper.year}`) ? '' : (paper.year ?? 'no year')}
       </span>
       {under !== '' && (

@@ -1,4 +1,5 @@
 /** The one list of plans, stories, rankings, searches and collections: filter, order, selection and BibTeX of what is shown. */
+
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { printNumber } from '../../../graph/model/print-number.ts';
@@ -9,6 +10,7 @@ import { CopyBibtex, Download } from '../copy-bibtex.tsx';
 import { MissingTitles } from '../growing/gaps.tsx';
 import { ModelNote } from '../model-note.tsx';
 import { filtered, type ListOrder, listOrders, ordered } from './list-order.ts';
+import { NotIn, type NotInChoice, usePapersOf } from './not-in.tsx';
 import { type ListedPaper, PaperList } from './paper-list.tsx';
 import { SelectAll } from './select-all.tsx';
 
@@ -27,6 +29,8 @@ interface Props {
   readonly label: string;
   /** What the answer's own order is called. */
   readonly order: string;
+  /** Given where the server leaves out a list's papers, so that others take their place. */
+  readonly notIn?: NotInChoice;
 }
 
 /** Starts without a filter for each new label. */
@@ -34,15 +38,16 @@ export function WideList(props: Props) {
   return <FilteredList key={props.label} {...props} />;
 }
 
-function FilteredList({ groups, label, order: ownOrder }: Props) {
+function FilteredList({ groups, label, order: ownOrder, notIn }: Props) {
   const { papersRead } = useExplorer();
-  const chosen = useSignal({ words: '', from: '', to: '', isUnread: false, order: '' as ListOrder | '' });
+  const chosen = useSignal({ words: '', from: '', to: '', isUnread: false, list: '', order: '' as ListOrder | '' });
   const choose = (change: Partial<typeof chosen.value>): void => {
     chosen.value = { ...chosen.value, ...change };
   };
-  const { words, from, to, isUnread, order } = chosen.value;
+  const { words, from, to, isUnread, list, order } = chosen.value;
+  const without = new Set([...usePapersOf(list), ...(isUnread ? papersRead.value.keys() : [])]);
   const all = [...new Map(groups.flatMap(({ papers }) => papers).map((row) => [row.paper.id, row])).values()];
-  const filter = { words, from: yearOf(from), to: yearOf(to), without: isUnread ? papersRead.value : null };
+  const filter = { words, from: yearOf(from), to: yearOf(to), without };
   const rows = filtered(all, filter);
   const isWhole = rows.length === all.length;
   const shown: readonly RowGroup[] =
@@ -60,7 +65,7 @@ function FilteredList({ groups, label, order: ownOrder }: Props) {
       onInput={({ currentTarget }) => choose({ [name]: currentTarget.value })}
     />
   );
-  if (all.length === 0) return null;
+  if (all.length === 0) return notIn?.value ? <NotIn {...notIn} /> : null;
   return (
     <>
       <MissingTitles />
@@ -71,6 +76,7 @@ function FilteredList({ groups, label, order: ownOrder }: Props) {
         <button type="button" class="button" aria-pressed={isUnread} onClick={() => choose({ isUnread: !isUnread })}>
           Unread
         </button>
+        <NotIn {...(notIn ?? { value: list, choose: (next) => choose({ list: next }) })} />
         <Choice
           label="Order of the list"
           value={order}

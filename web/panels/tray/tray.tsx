@@ -6,6 +6,7 @@ import { useExplorer } from '../../state/context.ts';
 import { CopyBibtex, Download } from '../copy-bibtex.tsx';
 import { Ask } from '../links.tsx';
 import { SaveMenu } from '../saved/save-menu.tsx';
+import { SendToZotero } from '../zotero.tsx';
 
 /** Expanding takes two requests for each paper. */
 const maxExpanded = 20;
@@ -21,6 +22,7 @@ export function Tray() {
       <SaveMenu ids={selected} />
       <Download ids={selected} />
       <CopyBibtex ids={selected} />
+      <SendToZotero ids={selected} />
       <button type="button" class="button tray-more" onClick={() => actions.ask(stemmaOf(selected))}>
         What builds on {selected.length === 1 ? 'it' : 'them'}
       </button>

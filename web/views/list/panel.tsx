@@ -15,6 +15,7 @@ import { WideList } from '../../panels/papers/wide-list.tsx';
 import { EditCollection } from '../../panels/saved/collections.tsx';
 import { SystemItself, SystemList } from '../../panels/system-list.tsx';
 import { Tabs } from '../../panels/tabs.tsx';
+import { SendToZotero } from '../../panels/zotero.tsx';
 import { isSavedList, type ListQuestion, listOf } from '../../questions/list.ts';
 import type { ListAnswer } from '../../questions/load-list.ts';
 import { mostCitedOf } from '../../questions/most-cited.ts';
@@ -66,6 +67,7 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
             Most cited
           </Ask>
         )}
+        {collection !== '' && <SendToZotero ids={ids} />}
         {ids.length > 0 && isByLine && <CopyBibtex ids={ids} />}
         {ids.length > 0 && isByLine && <SelectAll ids={ids} />}
         {readingList !== null && <RemoveList key={readingList.id} id={readingList.id} />}

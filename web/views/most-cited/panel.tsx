@@ -27,6 +27,7 @@ export function MostCitedPanel({ question, answer }: Shown<MostCitedQuestion, Mo
   const ask = (next: MostCitedQuestion) => actions.ask(next);
   const { type, ...ofAnyType } = question;
   const { from, to, ...ofAnyYear } = question;
+  const { notIn = '', ...ofAnyList } = question;
   const title = mostCitedKind.title(question, answer);
   const limits = [...new Set([10, 20, 50, 100, maxWorks, question.limit])].sort((a, b) => a - b);
   const papers = ranking.items.map(({ paper, citedBy }) => ({
@@ -67,6 +68,7 @@ export function MostCitedPanel({ question, answer }: Shown<MostCitedQuestion, Mo
       <WideList
         groups={[{ title: null, papers }]}
         label={title}
+        notIn={{ value: notIn, choose: (list) => ask(list === '' ? ofAnyList : { ...question, notIn: list }) }}
         order={question.sort === 'year' ? 'oldest first' : 'most cited here first'}
       />
     </>
