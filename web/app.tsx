@@ -30,9 +30,10 @@ const PaperPanel = onDemand(async () => (await import('./panels/paper/paper-pane
 export function App({ explorer }: { readonly explorer: Explorer }) {
   return (
     <ExplorerContext.Provider value={explorer}>
-      <a class="skip" href="#list">
+      {/* Not a link to #list, which would replace the selection in the URL. */}
+      <button type="button" class="skip" onClick={() => document.getElementById('list')!.focus()}>
         Skip to the list
-      </a>
+      </button>
       <div class="shell">
         <Header />
         <Columns />

@@ -96,6 +96,7 @@ test('the selection survives Back and a reload', async ({ page }) => {
   await page.goBack();
   await expect(column(page).getByRole('heading', { name: 'Search for “paxos”' })).toBeVisible();
   await expect(tray(page)).toContainText('2 selected');
+  await page.getByRole('button', { name: 'Skip to the list' }).press('Enter');
   await page.reload();
   await expect(tray(page)).toContainText('2 selected');
 });

@@ -78,7 +78,10 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
   }
   if (of === 'notes') {
     const notes = new Map((await api.notes()).map(({ id, text }) => [id, text]));
-    const papers = (await papersOf([...notes.keys()])).map((paper) => ({ paper, says: notes.get(paper.id) ?? null }));
+    // A note outlasts its paper, and one missing id fails the whole request.
+    const each = async () => (await Promise.all([...notes.keys()].map((id) => papersOf([id]).catch(() => [])))).flat();
+    const noted = await papersOf([...notes.keys()]).catch(each);
+    const papers = noted.map((paper) => ({ paper, says: notes.get(paper.id) ?? null }));
     return { name: 'Papers with a note', groups: [{ title: null, papers }], ...nothingElse };
   }
   if ('saved' in of) {

@@ -15,7 +15,7 @@ const tabOfKind: Readonly<Record<string, string>> = {
 };
 
 export function ViewTabs() {
-  const { state, actions, urlOf, questionAt } = useExplorer();
+  const { state, papers, actions, urlOf, questionAt } = useExplorer();
   const { question } = state.value;
   const current = isSavedList(question) ? 'Saved' : (tabOfKind[question.ask] ?? 'Map');
   const tabs = {
@@ -23,7 +23,7 @@ export function ViewTabs() {
     'Study plan': lastPlan.value === null ? planOf(wholeField) : questionAt(lastPlan.value),
     Story: storyOf(),
     Papers: listOf('everything'),
-    Network: isNetwork(question) ? question : networkOf(question),
+    Network: isNetwork(question) ? question : networkOf(papers.value.length > 0 ? question : fieldOf()),
     Saved: listOf({ saved: '' }),
   };
   return (

@@ -42,6 +42,7 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, PlanAnswer>)
         <button
           type="button"
           class="link-button plan-skip"
+          disabled={answer.goal.kind === 'paper' && answer.goal.papers.includes(paper.id)}
           tabIndex={tabIndex}
           aria-label={`Skip ${calledName(paper)}`}
           onClick={() => choose(paper.id, 'skip')}
