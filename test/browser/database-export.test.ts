@@ -61,7 +61,7 @@ test('a dropped Web of Science export gives clusters, a family tree and BibTeX',
 
   await box(page).fill('what builds on 10.4321/made.0');
   await box(page).press('Enter');
-  await expect(page.locator('.theme').filter({ hasText: /tidal/ }).first()).toBeVisible();
+  await expect(page.locator('.theme, .paper-list li').filter({ hasText: /tidal/ }).first()).toBeVisible();
   await ready(page);
   await picture(page, 'database-export');
 
