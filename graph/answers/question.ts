@@ -13,6 +13,7 @@ const narrowing = {
   ...years,
   by: z.string().min(1).max(200).exactOptional().describe('Only papers that somebody of this name wrote'),
   list: z.string().min(1).max(500).exactOptional().describe('Only papers that this reading list names'),
+  notIn: z.string().min(1).max(500).exactOptional().describe('Leave out the papers of this list or collection'),
   limit: paperLimit.exactOptional().describe('Papers at most'),
 };
 
@@ -43,7 +44,7 @@ export const question = z
       about: aboutWords.describe('Only papers about these words'),
       ...narrowing,
     }),
-    z.strictObject({ ask: z.literal('story'), of: subject }),
+    z.strictObject({ ask: z.literal('story'), of: subject, ...years }),
     z.strictObject({ ask: z.literal('subjects'), of: subject.exactOptional() }),
     z
       .strictObject({

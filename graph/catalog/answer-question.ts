@@ -8,6 +8,7 @@ import { papersWithAllWords } from '../lineage/topics/match-words.ts';
 import type { Page } from '../store/graph-store.ts';
 import { type QuestionDefinition, questionContext } from './definition.ts';
 import { whenAbsent } from './from-text.ts';
+import { leftOut } from './parameters.ts';
 import { type QuestionAnswers, type QuestionName, questions } from './questions.ts';
 
 /** Kinds that were released under another name than their question in the catalog. `paper` has none. */
@@ -35,7 +36,7 @@ export function papersOf(kind: Question['ask']): Pick<QuestionDefinition, 'paper
   };
 }
 
-type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'about' | 'by' | 'list' | 'limit'>;
+type Narrowed = Pick<QuestionOf<'descendants'>, 'from' | 'to' | 'about' | 'by' | 'list' | 'notIn' | 'limit'>;
 
 /** Papers shown of a topic or an author, and of a narrowed answer, unless the question says how many. */
 const usualPapers = 50;
@@ -129,12 +130,14 @@ type Keep = (paper: Pick<Paper, 'id' | 'year'>) => boolean;
 async function narrowedBy(engine: Engine, question: Narrowed, select = onlyPapers): Promise<Keep | null> {
   const { from, to } = question;
   const { only } = await select(engine, question);
-  if (from === undefined && to === undefined && only === undefined) return null;
-  const ids = only && new Set(only);
+  const { except } = await leftOut(engine, question.notIn);
+  if ((from ?? to ?? only ?? except) === undefined) return null;
+  const [ids, others] = [only && new Set(only), new Set(except)];
   return ({ id, year }) =>
     (from === undefined || (year !== null && year >= from)) &&
     (to === undefined || (year !== null && year <= to)) &&
-    (ids === undefined || ids.has(id));
+    (ids === undefined || ids.has(id)) &&
+    !others.has(id);
 }
 
 /** Papers by an author, of a reading list, or both. */

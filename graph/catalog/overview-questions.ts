@@ -77,7 +77,9 @@ export const storyQuestion = defineQuestion({
     of: subjectName.default('the whole field'),
     cluster: subjectName.exactOptional().describe('In place of a subject: the name or number of a cluster'),
     limit: wholeNumber(2, 40).describe('Papers at most'),
+    ...years,
   },
+  conflict: yearsInOrder,
   answer: story,
   defaults: { limit: 12 },
   run: async (store, loaded, query: StoryQuery, { concepts, withOpening }) => {
@@ -85,13 +87,13 @@ export const storyQuestion = defineQuestion({
     return withOpening(await storyOf(store, loaded, query, landmarks), [query.of]);
   },
   needs: ({ of }) => aroundNeed([of], ['papers', 'main', 'steps']),
-  resolve: async ({ of, cluster, limit }, { engine, subject, signal }) =>
+  resolve: async ({ of, cluster, ...query }, { engine, subject, signal }) =>
     cluster === undefined
-      ? { of: await subject(of), limit }
-      : { of: clusterSubject(await runQuery(engine, topicsQuestion, {}, signal), cluster), limit },
+      ? { of: await subject(of), ...query }
+      : { of: clusterSubject(await runQuery(engine, topicsQuestion, {}, signal), cluster), ...query },
   papers: ({ papers }) => papers,
-  say: ({ cluster }, of?: Subject) =>
-    of === undefined ? `How did the cluster ${cluster} develop?` : sayQuestion({ ask: 'story', of }),
+  say: ({ cluster, limit: _, of: __, ...span }, of?: Subject) =>
+    of === undefined ? `How did the cluster ${cluster} develop?` : sayQuestion({ ask: 'story', of, ...span }),
   http: '/api/story?of=Paxos',
   command: { arguments: ['of'], examples: ['consensus', '--cluster transactions --limit 20'] },
 });

@@ -14,7 +14,7 @@ export interface Resolved extends Omit<Qualifiers, 'export'> {
   readonly include?: readonly Subject[];
 }
 
-const narrowing = ['from', 'to', 'by', 'list', 'limit'] as const;
+const narrowing = ['from', 'to', 'by', 'list', 'notIn', 'limit'] as const;
 export const qualifiersOf: Readonly<Record<Ask, readonly (keyof Resolved)[]>> = {
   descendants: ['depth', 'about', ...narrowing],
   ancestors: ['depth', 'about', ...narrowing],
@@ -28,7 +28,7 @@ export const qualifiersOf: Readonly<Record<Ask, readonly (keyof Resolved)[]>> = 
   path: [],
   compare: [],
   subjects: [],
-  story: [],
+  story: ['from', 'to'],
 };
 
 /** null: there is no such question, as between a paper and itself. */

@@ -44,14 +44,14 @@ export async function interpret(
   const unknown = [...mentions, ...(list ? [list] : [])].find(({ meanings }) => meanings.length === 0)?.text;
   const subject =
     first === undefined ? await impliedSubject(rule, fields, all, reader) : await meaningsOf(first, rule, reader);
-  const lists = fields.list === undefined ? [undefined] : await reader.lookups.names.lists(fields.list);
+  const variants = await withLists(fields, reader);
   const questions: Weighed[] = [];
   for (const of of subject.length === 0 && first === undefined && unknown === undefined ? [undefined] : subject) {
     const isMain = all.find(isQuestion) === clause;
     const ask = askOf(rule, of, isMain ? fields : qualifiers, first === undefined, all.length > 1);
     if (ask === undefined) continue;
-    for (const list of lists) {
-      const { kept, lost } = fieldsFor(ask, of, { ...fields, ...(list && { list }) });
+    for (const variant of variants) {
+      const { kept, lost } = fieldsFor(ask, of, variant);
       if (questions.length === 0) dropped.push(...lost.flatMap((name) => wordsOf(name, clause, stated.typed)));
       for (const and of rule.pair === undefined ? [undefined] : (second?.meanings ?? [])) {
         const question = questionOf(intent, ask, of, and, kept);
@@ -61,6 +61,16 @@ export async function interpret(
   }
   questions.sort((a, b) => b.weight - a.weight);
   return { questions, subject, unknown, dropped: [...new Set(dropped)], isAmbiguous, export: format };
+}
+
+/** Returns the fields once for each list that they may mean. "My library" is the one from Zotero, if there is one. */
+async function withLists(fields: Resolved, { lookups: { names } }: Reader): Promise<Resolved[]> {
+  const { list, notIn } = fields;
+  const inside = list === undefined ? [{}] : (await names.lists(list)).map((id) => ({ list: id }));
+  const named = notIn === undefined ? [] : await names.lists(notIn || 'zotero');
+  // The answer says so if no list or collection has the name.
+  const ids = named.length > 0 ? named : notIn === '' ? await names.lists('') : [notIn];
+  return inside.flatMap((one) => ids.map((id) => ({ ...fields, ...one, ...(id !== undefined && { notIn: id }) })));
 }
 
 function questionOf(
@@ -112,7 +122,8 @@ function askOf(
 ): Ask | undefined {
   const has = (...names: readonly (keyof Resolved)[]): boolean => names.some((name) => name in fields);
   // "Papers" alone asks nothing.
-  if (of === undefined) return rule.ask === 'paper' && !has('from', 'to', 'list', 'limit') ? undefined : rule.alone;
+  if (of === undefined)
+    return rule.ask === 'paper' && !has('from', 'to', 'list', 'notIn', 'limit') ? undefined : rule.alone;
   const isOne = of.subject.kind === 'paper' || of.subject.kind === 'system';
   const ask = isUnnamed && of.isList ? rule.alone! : isOne ? (rule.ofPaper ?? rule.ask) : rule.ask;
   if (ask === 'authors' && of.subject.kind === 'author') return 'paper';
@@ -166,7 +177,8 @@ async function statedFields(
       const [role, isOwn] = [roleOf(mention), other === clause];
       const paper = meanings.find(({ subject }) => subject.kind === 'paper')?.subject;
       const author = isOwn && role === 'by' ? await lookups.names.author(text) : undefined;
-      const isTopic = isOwn && role === 'about' && meanings.length > 0 && fields.about === undefined;
+      const isAbout = isOwn && role === 'about' && fields.about === undefined;
+      const isTopic = isAbout && (meanings.length > 0 || (await lookups.isInTitles(text)));
       const isWanted = role === 'include' || (role === 'subject' && rule.ask === 'plan' && !isTerse(clause) && isOwn);
       if (author !== undefined && fields.by === undefined) [fields.by, typed.by] = [author, text];
       else if (isTopic) [fields.about, typed.about] = [text, text];

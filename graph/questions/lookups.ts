@@ -36,6 +36,12 @@ export class Lookups {
     return this.#meanings(name, 'topic');
   }
 
+  /** Whether some title has these very words. */
+  async isInTitles(name: string): Promise<boolean> {
+    const titles = (await this.names.titles?.(name)) ?? [];
+    return titles.some((title) => ` ${fold(title)} `.includes(` ${fold(name)} `));
+  }
+
   /** "The edge bundling paper" is the best search hit with these words in its title. */
   async paperOn(name: string): Promise<readonly Meaning[]> {
     const wanted = searchWords(name).map((word) => word.slice(0, 5));

@@ -12,6 +12,8 @@ export interface Qualifiers {
   readonly limit?: number;
   /** A reading list's name as typed; empty for "my list". */
   readonly list?: string;
+  /** The same for a list whose papers are to be left out; empty for "my library". */
+  readonly notIn?: string;
   readonly type?: 'book' | 'review';
   readonly weeks?: number;
   readonly hours?: number;
@@ -127,6 +129,12 @@ const rows: readonly Row[] = [
     read: ([a]) => ({ limit: toNumber(a!) }),
   },
 
+  {
+    words:
+      '(?:(?:and|but|that|which) )?(?:(?:are|is) )?(?:(?:not|arent|isnt) (?:yet |already )?(?:in|on)|missing (?:from|in)|outside) (?:my|our) (?:own |reading |zotero )?(?:list|library|collection|bibliography|zotero)(?: yet)?|(?:that |which )?i (?:dont|do not) (?:have|own)(?: yet)?',
+    read: () => ({ notIn: '' }),
+  },
+  { words: '(?:(?:and|but|that are) )?not in (?:the list |(?="))(NAME)', read: (_, { name }) => ({ notIn: name }) },
   {
     words:
       '(?:(?:and )?(?:but )?(?:only )?(?:those )?(?:that (?:are|is|stand|stands) )?)?(?:only )?(?:from|in|on|of|within|out of|inside|at) (?:my|our) (?:own )?(?:reading )?(?:list|library|collection|papers|bibliography)(?: only)?',

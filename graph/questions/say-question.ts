@@ -1,6 +1,7 @@
 /** A typed question in plain words, so that a reader sees how it was understood. Read again, it is the same question. */
 import type { Question } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
+import { saidYears } from '../model/said-years.ts';
 import { wordsOf } from './words.ts';
 
 export function sayQuestion(question: Question): string {
@@ -16,8 +17,8 @@ export function sayQuestion(question: Question): string {
     case 'story':
       // How one paper developed is what builds on it.
       return ['topic', 'section'].includes(question.of.kind)
-        ? `How did ${name(question.of)} develop?`
-        : `What is the story of ${name(question.of)}?`;
+        ? `How did ${name(question.of)} develop${saidYears(question.from, question.to)}?`
+        : `What is the story of ${name(question.of)}${saidYears(question.from, question.to)}?`;
     case 'subjects':
       return question.of === undefined
         ? 'Which clusters are there?'
@@ -74,7 +75,7 @@ function time({ weeks, hours, known = [], include = [] }: Extract<Question, { as
 type Narrowed = Exclude<Question, { ask: 'plan' | 'path' | 'compare' | 'subjects' | 'story' }>;
 
 function narrowing(question: Narrowed): string {
-  const { from, to, by, list, limit } = question;
+  const { from, to, by, list, notIn, limit } = question;
   const depth = 'depth' in question ? question.depth : undefined;
   return [
     by === undefined ? '' : ` by ${nameOrQuote(by)}`,
@@ -82,13 +83,8 @@ function narrowing(question: Narrowed): string {
     depth === undefined ? '' : ` within ${counted(depth, 'step')}`,
     limit === undefined ? '' : `, top ${limit}`,
     list === undefined ? '' : `, only from the list ${quote(list)}`,
+    notIn === undefined ? '' : `, not in the list ${quote(notIn)}`,
   ].join('');
-}
-
-function saidYears(from: number | undefined, to: number | undefined): string {
-  if (from === undefined) return to === undefined ? '' : ` until ${to}`;
-  if (to === undefined) return ` since ${from}`;
-  return from === to ? ` in ${from}` : ` from ${from} to ${to}`;
 }
 
 function counted(count: number, unit: string): string {

@@ -187,8 +187,8 @@ export function createApi(ask: typeof fetch = (...request) => fetch(...request))
     compare: (of: string, and: string, limit: number, signal?: Abort) =>
       get<Comparison>('/api/compare', { of, and, limit }, signal),
     /** @param of a name, or the number of a cluster */
-    story: (of: string | number, signal?: Abort) =>
-      get<Story>('/api/story', typeof of === 'number' ? { cluster: of } : { of }, signal),
+    story: (of: string | number, years: { from?: number; to?: number }, signal?: Abort) =>
+      get<Story>('/api/story', { ...(typeof of === 'number' ? { cluster: of } : { of }), ...years }, signal),
     /** @param query.of a name; empty for the whole graph */
     mostCited: (query: Omit<MostCitedQuery, 'of' | 'only'> & { readonly of: string }, signal?: Abort) =>
       get<MostCitedAnswer>('/api/most-cited', { ...query, of: query.of || null }, signal),

@@ -1,4 +1,5 @@
 /** How a topic, a cluster or the whole field developed. */
+import { saidYears } from '../../graph/model/said-years.ts';
 import type { SaidQuestion, Story } from '../api/client.ts';
 import { numberIn } from '../state/address.ts';
 import { subjectName } from '../state/paper-words.ts';
@@ -8,6 +9,8 @@ export interface StoryQuestion {
   readonly ask: 'story';
   /** A name or an id, or the number of a cluster. */
   readonly of: string | number;
+  readonly from?: number;
+  readonly to?: number;
 }
 
 export const wholeField = 'the whole field';
@@ -23,19 +26,18 @@ export const storyKind: Kind<StoryQuestion, Story> = {
   fromAddress(query) {
     const name = query.get('story');
     if (name === null) return null;
-    return storyOf(numberIn(query, 'cluster', 0, maxCluster) ?? (name.trim() || wholeField));
+    const [from, to] = [numberIn(query, 'from', 0, 9999), numberIn(query, 'to', 0, 9999)];
+    const story = storyOf(numberIn(query, 'cluster', 0, maxCluster) ?? (name.trim() || wholeField));
+    return { ...story, ...(from !== null && { from }), ...(to !== null && to >= (from ?? 0) && { to }) };
   },
-  toAddress: ({ of }) =>
-    typeof of === 'number'
-      ? [
-          ['story', ''],
-          ['cluster', of],
-        ]
-      : [['story', of]],
-  load: (api, { of }, abort) => api.story(of, abort),
-  title: (_, story) => `How ${storyName(story)} developed`,
+  toAddress: ({ of, from, to }) =>
+    Object.entries({ ...(typeof of === 'number' ? { story: '', cluster: of } : { story: of }), from, to }).flatMap(
+      ([name, value]) => (value === undefined ? [] : [[name, value] as const]),
+    ),
+  load: (api, { ask: _, of, ...years }, abort) => api.story(of, years, abort),
+  title: ({ from, to }, story) => `How ${storyName(story)} developed${saidYears(from, to)}`,
   papers: ({ papers }) => papers,
-  fromAsked: ({ question }: SaidQuestion) => (question.ask === 'story' ? storyOf(question.of.text) : null),
+  fromAsked: ({ question }: SaidQuestion) => (question.ask === 'story' ? { ...question, of: question.of.text } : null),
 };
 
 export function storyName({ of, papers }: Story): string {

@@ -20,6 +20,9 @@ export interface StoryQuery {
   readonly of: Subject;
   /** Papers at most. */
   readonly limit: number;
+  /** The first and last year of its papers. */
+  readonly from?: number;
+  readonly to?: number;
 }
 
 /** The story of a subject with fewer papers also draws on their references and citing papers. */
@@ -36,7 +39,7 @@ const maxNeighbours = 200;
 export async function storyOf(
   store: GraphStore,
   loaded: LoadedGraph,
-  { of, limit }: StoryQuery,
+  { of, limit, from = -Infinity, to = Infinity }: StoryQuery,
   landmarks: readonly string[],
 ): Promise<Story> {
   const { graph } = loaded;
@@ -50,7 +53,9 @@ export async function storyOf(
     (topic.isCurated && listed.has(paper)) || landmarks.includes(graph.ids.at(paper));
   const worth = new Map(
     [...members]
-      .filter(([paper]) => graph.years[paper] !== unknownYear)
+      .filter(
+        ([paper]) => graph.years[paper] !== unknownYear && graph.years[paper]! >= from && graph.years[paper]! <= to,
+      )
       .map(([paper, { weight, citations }]) => {
         const cited = (1 + citations) * growth ** ((graph.years[paper]! - 2000) / 10);
         return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** citationExponent];

@@ -1,5 +1,6 @@
 /** The papers of a story in order, and the other stories of the field. */
 
+import { saidYears } from '../../../graph/model/said-years.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Story } from '../../api/client.ts';
 import { ThinTopic } from '../../panels/growing/gaps.tsx';
@@ -31,7 +32,8 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
     <>
       <ThinTopic subject={answer.of} />
       <Heading>
-        How did <NameField label="Topic" value={storyName(answer)} choose={(of) => actions.ask(storyOf(of))} /> develop?
+        How did <NameField label="Topic" value={storyName(answer)} choose={(of) => actions.ask(storyOf(of))} /> develop
+        {saidYears(question.from, question.to)}?
       </Heading>
       <Opening of={answer} />
       {papers.length === 0 ? (

@@ -55,6 +55,12 @@ it.each([
   expect(inShort((await ask(engine, text, { thisYear: 2026 })).answer)).toBe(expected);
 });
 
+it('lists only the papers of a topic that have the words which narrow it', async () => {
+  const { question, answer } = await ask(engine, 'papers on grafting, only about quince', { thisYear: 2026 });
+  expect(question).toMatchObject({ ask: 'paper', about: 'quince' });
+  expect(answer.items.map(({ id }) => id)).toEqual(['x:g1']);
+});
+
 it('chooses by citations when it sorts by year', async () => {
   expect(inShort(await engine.mostCited({ limit: 3, sort: 'year' }))).toBe('book 3, graft 3, statistics 5');
 });

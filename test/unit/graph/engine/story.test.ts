@@ -38,6 +38,12 @@ describe('a story', () => {
     expect(answer.papers.map(({ year }) => year)).toEqual([1980, 1985, 1990, 2000]);
   });
 
+  it('keeps to the years that are asked for', async () => {
+    const { said, answer } = await asked(await engineOn(grafting), 'how has grafting evolved from 1985 to 1995');
+    expect(said).toBe('How did grafting develop from 1985 to 1995?');
+    expect(answer.papers.map(({ year }) => year)).toEqual([1985, 1990]);
+  });
+
   it('is the key works in order of time where no citation joins them', async () => {
     const engine = await engineOn(grafting.map((paper) => ({ ...paper, cites: [] })));
     const { papers, ...story } = (await asked(engine, 'the story of grafting')).answer;
