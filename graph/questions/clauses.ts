@@ -2,7 +2,8 @@
 import { takeQualifiers } from './qualifiers.ts';
 import { type Word, wordsOf } from './words.ts';
 
-const sentenceEnd = /(?:(?<=[.?!;]\)?)(?<!(?:^|[\s(])(?:vs|al|e\.g|i\.e|\p{L})\.) +|(?<=[.?!]["”]) +(?=\p{Lu}))|\n+/u;
+const sentenceEnd =
+  /(?:(?<=[.?!;]\)?)(?<!(?:^|[\s(])(?:vs|al|[Dd]r|[Pp]rof|e\.g|i\.e|\p{L})\.) +|(?<=[.?!]["”]) +(?=\p{Lu}))|\n+/u;
 const connectives = 'and|but|so|then|also|plus|now|next|please|finally|first|second|after that|afterwards|as well as';
 const verbs =
   'tell|show|give|explain|list|name|say|point|suggest|recommend|find|remind|walk|break|sort|add|compare|contrast|make|build|draft|put|lay|describe|summari[sz]e|flag|help|trace|map|sketch|turn|plan|spread|group|define|outline|pull|design|create|narrate|take me|set|spell|organi[sz]e|arrange|split|divide|chart|connect|identify|teach|schedule|order|weigh|recount|let me|note|mention|include|gather|fill|dig';

@@ -70,7 +70,16 @@ export async function findNames(
     const isPaper =
       workWord.test(words[end]?.folded ?? '') && /^(?:the|that|this|s)$/.test(words[start - 1]?.folded ?? '');
     const meanings = isPaper ? await papersAmong(found, text, match === 'nearly', lookups) : found;
-    if (meanings.length > 0) names.push({ start, end, text, meanings });
+    const [best] = meanings;
+    const isPaperName = best?.subject.kind === 'paper' && best.isExact;
+    // Nearly every noun is a topic of a large graph, and some title has the words of any two topics.
+    const isChance =
+      (!isPaperName && names.length > 0 && odds.slice(start, end).every((each) => each <= doubtfulOdds)) ||
+      (best?.subject.kind === 'paper' &&
+        mayBeTwoTopics(text) &&
+        !titles.has(fold(text)) &&
+        fold(best.subject.text) !== fold(text));
+    if (best !== undefined && !isChance) names.push({ start, end, text, meanings });
   }
   const isFound = names.length > 0;
   const isUnknown = (at: number): boolean =>
@@ -158,6 +167,14 @@ function candidatesIn(words: readonly Word[], odds: readonly number[], titles: R
     }
   }
   return candidates.sort((a, b) => b.score - a.score);
+}
+
+function mayBeTwoTopics(text: string): boolean {
+  return /^(?:[\p{Ll}-]+ ){1,3}(?:and|or|to)(?: [\p{Ll}-]+){1,3}$/u.test(text);
+}
+
+export function joinsTwo({ folded }: Word): boolean {
+  return folded === 'and' || folded === 'or' || folded === 'to';
 }
 
 function isGrammar({ text, folded }: Word): boolean {

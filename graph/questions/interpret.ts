@@ -6,7 +6,7 @@ import { isCitedAuthor, subjectsOf } from './choose-subjects.ts';
 import { type Intent, type IntentRule, intentRules } from './intents.ts';
 import { type Meaning, preference } from './names.ts';
 import { type Clause, isQuestion, isTerse, type Mention, type Reader, roleOf } from './read-clause.ts';
-import { foldedText, nameOf } from './words.ts';
+import { unexplainedWords } from './unexplained-words.ts';
 
 export interface Weighed {
   readonly question: Question;
@@ -39,12 +39,13 @@ export async function interpret(
   const { export: format, ...qualifiers } = { ...rule.implies?.(reader.thisYear), ...clause.qualifiers };
   const stated = await statedFields(rule, clause, all, mentions, reader);
   const fields: Resolved = { ...qualifiers, ...stated.fields };
-  const dropped = [...stated.dropped, ...unknownWords(clause, reader)];
+  const dropped = [...stated.dropped, ...unexplainedWords(clause, reader.model)];
   const list = first === undefined ? all.find((each) => each.list)?.list : undefined;
   const unknown = [...mentions, ...(list ? [list] : [])].find(({ meanings }) => meanings.length === 0)?.text;
   const subject =
     first === undefined ? await impliedSubject(rule, fields, all, reader) : await meaningsOf(first, rule, reader);
-  const variants = await withLists(fields, reader);
+  const { list: _, ...unlisted } = fields;
+  const variants = await withLists(subject[0]?.isList && fields.list === '' ? unlisted : fields, reader);
   const questions: Weighed[] = [];
   for (const of of subject.length === 0 && first === undefined && unknown === undefined ? [undefined] : subject) {
     const isMain = all.find(isQuestion) === clause;
@@ -91,7 +92,10 @@ async function meaningsOf(mention: Mention, rule: IntentRule, { lookups }: Reade
   const { meanings, text } = mention;
   const sets = meanings.filter(({ subject }) => subject.kind !== 'paper');
   if (meanings.length === 0) return mention.part?.slice(0, 1) ?? [];
-  if (rule.prefersTopic === undefined) return meanings;
+  // "The origin of the moon" is not that of an author's works.
+  const mayBePerson = /\p{Lu}/u.test(text) || ['paper', 'descendants', 'most-cited', 'authors'].includes(rule.ask);
+  if (rule.prefersTopic === undefined)
+    return meanings.filter(({ subject }) => mayBePerson || subject.kind !== 'author');
   const topics = sets.length > 0 ? sets : await lookups.topic(text);
   return topics.length > 0 ? topics : meanings;
 }
@@ -99,13 +103,15 @@ async function meaningsOf(mention: Mention, rule: IntentRule, { lookups }: Reade
 /** Returns what a clause that names no subject is about: an author's papers, a list, or the whole field. */
 async function impliedSubject(
   rule: IntentRule,
-  { by }: Resolved,
+  { by, list: within }: Resolved,
   all: readonly Clause[],
   { lookups }: Reader,
 ): Promise<readonly Meaning[]> {
   if (rule.of !== undefined) return lookups.exactly(rule.of);
   if (by !== undefined && rule.ask !== 'most-cited') return lookups.exactly(`${by} (author)`);
   if (rule.alone === undefined || rule.alone === 'subjects') return [];
+  // "My library" is all the lists together.
+  if (within === '' && (await lookups.names.lists('')).length > 1) return lookups.exactly('my list');
   if (rule.alone === 'most-cited') return all.find((each) => each.list)?.list?.meanings ?? [];
   const list =
     all.find((each) => each.list)?.list?.meanings ?? (rule.alone === 'plan' ? await lookups.exactly('my list') : []);
@@ -137,7 +143,7 @@ function askOf(
 /** Splits the fields into those that the question takes and those that it would drop. */
 function fieldsFor(ask: Ask, of: Meaning | undefined, fields: Resolved): { kept: Resolved; lost: (keyof Resolved)[] } {
   const names = (Object.keys(fields) as (keyof Resolved)[]).filter(
-    (name) => !(name === 'by' && of?.subject.text === fields.by) && !(name === 'list' && of?.isList),
+    (name) => !(name === 'by' && of?.subject.text === fields.by),
   );
   const takes = (name: keyof Resolved): boolean => qualifiersOf[ask].includes(name);
   const kept = Object.fromEntries(names.filter(takes).map((name) => [name, fields[name]]));
@@ -178,7 +184,7 @@ async function statedFields(
       const paper = meanings.find(({ subject }) => subject.kind === 'paper')?.subject;
       const author = isOwn && role === 'by' ? await lookups.names.author(text) : undefined;
       const isAbout = isOwn && role === 'about' && fields.about === undefined;
-      const isTopic = isAbout && (meanings.length > 0 || (await lookups.isInTitles(text)));
+      const isTopic = isAbout && (meanings.some(({ subject }) => !subject.thin) || (await lookups.isInTitles(text)));
       const isWanted = role === 'include' || (role === 'subject' && rule.ask === 'plan' && !isTerse(clause) && isOwn);
       if (author !== undefined && fields.by === undefined) [fields.by, typed.by] = [author, text];
       else if (isTopic) [fields.about, typed.about] = [text, text];
@@ -206,27 +212,6 @@ function timeIn(clauses: readonly Clause[]): Pick<Resolved, 'weeks' | 'hours'> {
     (name) => future.find(({ qualifiers }) => name in qualifiers)?.qualifiers[name],
   );
   return { ...(weeks !== undefined && { weeks }), ...(hours !== undefined && { hours }) };
-}
-
-const negation =
-  /\b(?:not|no|never|without|except|excluding|unless|neither|nor|dont|doesnt|didnt|isnt|arent|least)\b(?! (?:\w+ )?(?:know|understand|follow|get|sure|ready|familiar|background|idea|heard|experience|read|miss|skip))/;
-
-/** Returns the words of a terse clause that the model cannot account for: negations, and words that no example has there. */
-function unknownWords(clause: Clause, { model }: Reader): string[] {
-  const { words, mentions, odds } = clause;
-  if (!isTerse(clause)) return [];
-  const isOutside = (at: number): boolean => mentions.every(({ start, end }) => at < start || at >= end);
-  const unknown = words.filter(({ folded }, at) => {
-    if (!isOutside(at) || folded === 'L') return false;
-    // A word beside a name may be the rest of that name: "papers on coral reef health".
-    const isBeside = mentions.some(
-      ({ start, end }) =>
-        (at === end && !model.knowsPair('X', folded)) || (at === start - 1 && !model.knowsPair(folded, 'X')),
-    );
-    return !model.knows(folded) || (isBeside && odds[at]! > -1.5 && !model.isCommon(folded));
-  });
-  const negated = negation.exec(foldedText(words.filter((_, at) => isOutside(at))));
-  return [...(negated ?? []), ...unknown.map((word) => nameOf([word]))];
 }
 
 /** Of a name that is a paper's and a topic's, these questions mean the topic. */

@@ -1,5 +1,5 @@
 /** Reads one clause: takes out its qualifiers, finds its names, and lets the model say what is asked of them. */
-import { doubtfulOdds, findNames, likelyOdds, type Name } from './find-names.ts';
+import { doubtfulOdds, findNames, joinsTwo, likelyOdds, type Name } from './find-names.ts';
 import { type Intent, intentRules } from './intents.ts';
 import { type NamedList, takeLists } from './list-names.ts';
 import type { Lookups } from './lookups.ts';
@@ -63,7 +63,7 @@ export async function readClause(typed: readonly Word[], reader: Reader, variati
   const mentions = names.map((name, at) => {
     // The names of a row have one role: "including Raft, Zab and Paxos".
     const isInRow = at > 0 && /^(?:and|or|)$/.test(foldedText(words.slice(names[at - 1]!.end, name.start)));
-    if (isInRow && roles[at - 1]!.include + roles[at - 1]!.known > 0.5) roles[at] = roles[at - 1]!;
+    if (isInRow && roles[at - 1]!.subject + roles[at - 1]!.about < 0.3) roles[at] = roles[at - 1]!;
     const isLikely = odds.slice(name.start, name.end).some((each) => each >= likelyOdds || each === -Infinity);
     return { ...name, roles: roles[at]!, isLikely: isLikely || name.meanings[0]?.isExact === true };
   });
@@ -81,7 +81,12 @@ function nameOdds(words: readonly Word[], model: QuestionModel): number[] {
     // No example has "X network", so the word may be the rest of a name.
     const goesOn =
       (odds[at - 1]! > 0 && !model.knowsPair('X', folded)) || (odds[at + 1]! > 0 && !model.knowsPair(folded, 'X'));
-    return isCapital || !model.knows(folded) || (goesOn && own > -3) ? doubtfulOdds : own;
+    return isCapital ||
+      !model.knows(folded) ||
+      (folded.includes(' ') && !model.has(folded) && odds[at + 1]! > 0) ||
+      (goesOn && own > -3)
+      ? doubtfulOdds
+      : own;
   });
 }
 
@@ -112,6 +117,9 @@ export async function* otherReadings(typed: readonly Word[], first: Clause, read
     );
     if (typed.every((word) => words.includes(word) || inNames.includes(word))) yield whole;
   }
+  // One topic may be two: "from radiomics to lung cancer".
+  const joining = mentions.flatMap(({ start, end }) => words.slice(start, end)).find(joinsTwo);
+  if (joining !== undefined) yield readClause(typed, reader, { plain: [joining] });
   // A word that questions use may be a keyword of the graph too: "landmark radiomics papers".
   const doubtful = mentions
     .filter(({ start, end }) =>

@@ -31,7 +31,12 @@ export async function refusalOf(
   reader: Reader,
 ): Promise<Refusal> {
   const [best] = readings;
-  const unknown = best?.unknown && nameVariants(best.unknown).at(-1)!.text;
+  // A text without a name that does not start like a question may be a topic as a whole.
+  const isBare =
+    clause.frame.every((word) => word === 'X') ||
+    (clause.mentions.length === 0 && !reader.model.isCommon(clause.frame[0] ?? ''));
+  const typed = best?.unknown ?? (isBare && clause.mentions.length === 0 ? nameOf(clause.words) : undefined);
+  const unknown = typed && nameVariants(typed).at(-1)!.text;
   const search = wordsToSearch(unknown ? wordsOf(unknown) : clause.words, reader);
   const subject = readings.find((each) => each.subject.length > 0 && !each.subject[0]!.isList)?.subject[0];
   const usual: readonly Ask[] =
@@ -43,7 +48,6 @@ export async function refusalOf(
   if (unknown && (ask !== undefined || subject === undefined)) {
     const near = await nearName(unknown, search, ask, reader);
     const nearest = distinct([...offers, ...near.questions]).slice(0, maxNearby);
-    const isBare = clause.frame.every((word) => word === 'X');
     const why = ask === undefined && !isBare ? 'This is not a question that Stemma knows.' : near.why;
     return { why, nearest: [...nearest, { ask: 'subjects' }], search, ...((ask || isBare) && { unknown }) };
   }

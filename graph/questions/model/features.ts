@@ -54,7 +54,8 @@ export function wordFeatures(words: readonly Word[], { isCommon, knows }: Vocabu
       `shape ${shapes[at]} ${own === '?'}`,
       `shapes ${shapes[at - 1]} ${shapes[at]} ${shapes[at + 1]}`,
       `stops ${stops[at - 1]} ${at === words.length - 1 ? '' : stops[at]} ${own}`,
-      ...folded.split(' ').map((part) => `word ${rootOf(part)}`),
+      `word ${rootOf(folded.slice(folded.lastIndexOf(' ') + 1))}`,
+      `whole ${folded}`,
       `word- ${root(at - 1)}`,
       `word+ ${root(at + 1)}`,
       `word-0 ${root(at - 1)} ${root(at)}`,
@@ -71,7 +72,8 @@ function shapeOf(text: string, at: number): string {
 const articles = new Set(['the', 'a', 'an']);
 const pronouns = new Set(['it', 'its', 'them']);
 
-function partsOf(frame: readonly string[]): string[] {
+/** Splits words with hyphens, drops articles, and makes all numbers one word. */
+export function partsOf(frame: readonly string[]): string[] {
   return frame
     .flatMap((word) => word.split(' '))
     .filter((word) => !articles.has(word))

@@ -7,7 +7,7 @@ import type { Intent } from '../intents.ts';
 import type { Qualifiers } from '../qualifiers.ts';
 import { isMisspelt } from '../spelling.ts';
 import type { Word } from '../words.ts';
-import { intentFeatures, roleFeatures, rootOf, type Vocabulary, wordFeatures } from './features.ts';
+import { intentFeatures, partsOf, roleFeatures, rootOf, type Vocabulary, wordFeatures } from './features.ts';
 
 /** What a name is to the question. An `aside` only says who is asking; `not` is to be left out of the answer. */
 export const roles = ['subject', 'known', 'include', 'about', 'by', 'aside', 'not'] as const;
@@ -102,16 +102,25 @@ export class QuestionModel implements Vocabulary {
 
   readonly knows = (folded: string): boolean => folded.split(' ').every((part) => this.#roots.has(rootOf(part)));
 
+  /** Whether an example of a question has this very word. */
+  has(folded: string): boolean {
+    return this.#words.includes(folded);
+  }
+
   /** Whether examples have one word of a frame right before the other. */
   knowsPair(first: string, second: string): boolean {
-    const pair = `${rootOf(first.split(' ').at(-1)!)} ${rootOf(second.split(' ')[0]!)}`;
-    return this.#classifiers.intents([pair]).some((weight) => weight !== 0);
+    const pair = [partsOf([first]).at(-1), partsOf([second])[0]].map((word) => word && rootOf(word));
+    // Articles are no part of a frame.
+    if (pair.includes(undefined)) return true;
+    return this.#classifiers.intents([pair.join(' ')]).some((weight) => weight !== 0);
   }
 
   /** Returns the frequent word that an unknown word is a misspelling of. */
   corrected(folded: string): string | undefined {
-    if (folded.length < 3 || this.#words.includes(folded)) return undefined;
-    return this.#words.slice(0, speltWords).find((word) => word[0] === folded[0] && isMisspelt(folded, word));
+    if (folded.length < 3 || this.has(folded)) return undefined;
+    return this.#words
+      .slice(0, speltWords)
+      .find((word) => word[0] === folded[0] && !word.includes(' ') && isMisspelt(folded, word));
   }
 }
 

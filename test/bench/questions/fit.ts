@@ -32,7 +32,7 @@ export function fitModel(): Buffer {
   const common = [...counts.keys()].slice(0, commonWords);
   const rare = [...counts.keys()].slice(commonWords).filter((word) => /^[a-z]{4,}$/.test(word));
   const asking = examples.filter(({ intent }) => !['other', 'context', 'restriction'].includes(intent));
-  const words = [...new Set([...wordCounts(asking).keys()].flatMap((word) => word.split(' ')))];
+  const words = [...new Set([...wordCounts(asking).keys()].flatMap((word) => [word, ...word.split(' ')]))];
   const [commonSet, roots, names] = [new Set(common), new Set(words.map(rootOf)), readNames()];
   const vocabulary: Vocabulary = {
     isCommon: (word) => commonSet.has(word),
