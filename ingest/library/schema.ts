@@ -192,12 +192,13 @@ INSERT INTO stale_forms (form) SELECT f.n FROM forms AS f WHERE f.work IN (
   ORDER BY f.component;
 `;
 
-/** The next command reads the stored lists again, and merges their records and every work of several forms again. */
+/** The next command reads the stored lists again, and merges again their records, works of several forms, and "SCI REP-UK" and its like. */
 const readListsAgain = `
 CREATE TABLE stale_lists (id TEXT PRIMARY KEY) WITHOUT ROWID;
 INSERT INTO stale_lists SELECT id FROM read_lists WHERE iif(json_valid(body), body ->> 'format' IS NOT 'pdfs', false);
 INSERT INTO stale_forms (form) SELECT min(f.n) FROM forms AS f LEFT JOIN source_records AS r ON r.n = f.record
   GROUP BY f.component HAVING count(*) > 1 OR max(r.source = 'list');
+INSERT INTO stale_forms (form) SELECT DISTINCT form FROM reference_strings WHERE form NOT NULL AND body GLOB '*-[A-Z][A-Z]*, V[0-9]*';
 `;
 
 export const libraryPart: SchemaPart = {

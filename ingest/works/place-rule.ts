@@ -115,10 +115,13 @@ function toNamed(form: Form): Named {
 }
 
 const edition = / (?:\d+(?:st|nd|rd|th)?|first|second|third|fourth|fifth|sixth|revised|rev) (?:ed|edn|edition)\b.*/;
+/** Web of Science tells journals of one name apart by a place: "SCI REP-UK", "SENSORS-BASEL". */
+const seat = / (?:uk|us|basel|london|switz|lausanne|ger|oxford|neth|amster|amsterdam|berlin|tokyo|blackwell)$/;
 
 const wordsOf = memoize((name): readonly string[] =>
   name
     .replace(edition, '')
+    .replace(seat, '')
     .split(' ')
     .filter((word) => !isEmptyWord(word)),
 );

@@ -15,7 +15,9 @@ const noId = 'W0';
 
 /** The works on a page of results, else the element itself. */
 export function worksIn(element: JsonElement): JsonElement[] {
-  const page = element.value?.results ?? element.value?.data;
+  const { results, data, message, 'message-type': kind } = element.value ?? {};
+  // Crossref's answer to one DOI is read as CSL.
+  const page = kind === 'work' ? [message] : (results ?? data);
   if (!Array.isArray(page) || element.value?.title !== undefined) return [element];
   return page.map((row: CslLike | null) => {
     const value = (row?.citingPaper ?? row?.citedPaper ?? row ?? {}) as CslLike;

@@ -96,12 +96,17 @@ export function readPerson(written: string): CslName | null {
   if (/^\*|,$/.test(written) || written.length > maxNameLength) return { literal: written.replace(/^\*|,$/, '') };
   const [, family, comma, letters, junior] = initialsLast.exec(withoutOthers(written)) ?? [];
   if (family === undefined || suffix.test(letters!) || (comma === ' ' && guessName(written)?.literal !== undefined))
-    return guessName(written);
+    return inUsualCase(guessName(written), written);
   // Tables in capitals have short given names too: "LUND, ERIK".
   if (comma !== ' ' && !/\p{Ll}/u.test(written) && isShortName(letters!))
     return { family: withoutCapitals(family), given: withoutCapitals(letters!) };
   const given = letters!.replace(/(\p{Lu})\.? ?/gu, '$1. ').replaceAll(' -', '-');
   return { family: withoutCapitals(family), given: given.trim(), ...(junior && { suffix: junior }) };
+}
+
+function inUsualCase(name: CslName | null, written: string): CslName | null {
+  if (name?.family === undefined || name.given === undefined || !/^\P{Ll}+,\P{Ll}+$/u.test(written)) return name;
+  return { ...name, family: withoutCapitals(name.family), given: withoutCapitals(name.given) };
 }
 
 function isShortName(letters: string): boolean {

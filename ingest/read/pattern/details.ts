@@ -128,7 +128,7 @@ function attach(owner: ListRecord, details: readonly ListRecord[], pattern: List
   const citations = details.filter((detail) => lendsTitle(detail, owner));
   for (const detail of details) {
     if (citations.length > 1 && citations.includes(detail)) continue;
-    if (detail === citations[0])
+    if (detail === citations[0] && scoreOf(detail) >= Math.min(likelyTitle, scoreOf(owner)))
       owner.reading = { ...owner.reading, first: { ...detail.own.first, links: owner.reading.first.links } };
     const { first, others } = owner.reading;
     const more = detail.reading.title === null ? detail.reading : readRecord(detail, pattern, null);

@@ -123,6 +123,13 @@ describe('a reference without title', () => {
     ]);
   });
 
+  it('takes its title from Scopus although Web of Science adds a place to the journal, and neither has a page', async () => {
+    const scopus = scopusTable('Berg A., Salt in the deep fjords, Scientific Reports, 9, (2019)');
+    expect(await citedTitles([citing('Berg A, 2019, SCI REP-UK, V9, DOI 10.4321/a'), scopus])).toEqual([
+      'Salt in the deep fjords',
+    ]);
+  });
+
   it('stays apart when author, initial, year, volume, page or DOI differs', async () => {
     const changes = [
       ['VANECK', 'HOLM'],

@@ -48,6 +48,11 @@ it.each([
   `TY  - JOUR\nTI  - ${title}\nN1  - Cited By :41\nER  - \n`,
 ])('reads how often the database has seen %j cited', (text) => expect(recordOf(text).reportedCitationCount).toBe(41));
 
+it('reads names in capitals in normal case, and tells short given names from initials', () => {
+  const { authors } = recordOf(`AU,AF,TI,PY\nx,"BERG, ANNA B.;LUND, ERIK;LIU, WEI;VIK, DJ",${title},2019\n`, 'a.csv');
+  expect(authors.map(({ name }) => name)).toEqual(['Anna B. Berg', 'Erik Lund', 'Wei Liu', 'D. J. Vik']);
+});
+
 describe('cited references', () => {
   it('are separated at a semicolon without space, except within a DOI', async () => {
     const doi = '10.4321/(SICI)1097(199009)41:6<391::AID-ASI1>3.0.CO;2-X';
@@ -101,6 +106,15 @@ describe('saved answers', () => {
     expect(warnings).toEqual([
       'works.json: 1 cited references are only ids of works outside the file, and are left out.',
     ]);
+  });
+
+  it('of Crossref are read for one DOI', () => {
+    const text = JSON.stringify({
+      status: 'ok',
+      'message-type': 'work',
+      message: { DOI: '10.4321/a', title: [title] },
+    });
+    expect(recordOf(text)).toMatchObject({ title, identifiers: { doi: '10.4321/a' } });
   });
 
   it('of OpenAlex are read without their ids', () => {

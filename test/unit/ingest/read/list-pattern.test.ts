@@ -70,6 +70,8 @@ describe('title, authors, year and identifier are found', () => {
     '- [%Y - %T](%U) by %A\n',
     '- `ICML %Y` %T | %A | [link](%U)\n',
     '- **[Net%N]** %T (ICML %Y) [[paper]](%U) [[owner/net%N]](https://github.com/o/%N)\n  - %A\n',
+    '- %T. [[pdf]](%U)\n  - %A. *ICML %Y*\n',
+    '##### %T\n\n%A.  \nIn Proceedings of the 9th Coastal Symposium, pages 2–27, %Y.  \n%U\n\n',
     '- Net%N [[Paper]](%U)\n  - %A, %T, ICML %Y.\n',
     '- %A. %Y. [%T](%U). In *Proceedings of ICML*.\n',
     '- %A (%Y). %T. *Journal of Coastal Research*, *12*(3), 45-67. %U\n',
