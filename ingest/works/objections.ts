@@ -30,13 +30,20 @@ export function isIdentifierBelievable(formA: Form, formB: Form, decided: Decide
 export function contradict(a: Form, b: Form): boolean {
   if (areSeparatePieces(a, b)) return true;
   const haveDifferentIdentifiers = haveOpposedIdentifiers(a.identifiers, b.identifiers);
-  if (hasNoTitle(a.comparable) || hasNoTitle(b.comparable)) return haveDifferentIdentifiers;
+  if (hasNoTitle(a.comparable) || hasNoTitle(b.comparable)) return haveDifferentIdentifiers && !mayMisprintDoi(a, b);
   const verdict = compareDescriptions(a.comparable, b.comparable);
   const isOfOneTitle = a.comparable.compact === b.comparable.compact;
   // Versions of one title may lie far apart when others lie between them.
   if (verdict.isConflict && !(verdict.rule === 'years' && isOfOneTitle)) return true;
   if (verdict.decision !== 'same' && haveDifferentSubtitles(a.comparable, b.comparable)) return true;
   return haveDifferentIdentifiers && recordRule(a, b, verdict) === null;
+}
+
+/** Scopus copies a reference's DOI as its authors typed it. First author, year, volume and page outweigh it. */
+function mayMisprintDoi(a: Form, b: Form): boolean {
+  if (a.record !== undefined || b.record !== undefined || hasNoTitle(a.comparable) === hasNoTitle(b.comparable))
+    return false;
+  return a.locator?.author !== undefined && a.locator.author === b.locator?.author && a.locator.key === b.locator.key;
 }
 
 export function areMerelyAlike(one: readonly Form[], other: readonly Form[]): boolean {

@@ -26,8 +26,8 @@ function differInBrackets(a: Form, b: Form): boolean {
 }
 
 /** First and last page of a piece of three pages or more, which no other piece has too. PubMed prints 123-129 as "123-9". */
-function rangeOf({ record, locator }: Form): string | undefined {
-  const [, first, end] = /^(\d+)\D+(\d+)$/.exec((record && locator?.print.pages) ?? '') ?? [];
+function rangeOf({ locator }: Form): string | undefined {
+  const [, first, end] = /^(\d+)\D+(\d+)$/.exec(locator?.print.pages ?? '') ?? [];
   if (first === undefined || end === undefined) return undefined;
   const last = first.slice(0, Math.max(0, first.length - end.length)) + end;
   return Number(last) - Number(first) >= 2 ? `${first}-${last}` : undefined;

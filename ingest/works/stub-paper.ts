@@ -24,7 +24,8 @@ export function stubPaper(all: readonly Form[], preferred: Form, isOwned: (key: 
     isOfBook && mostFrequent(forms.map(({ identifiers, strings }) => [identifiers.doi ?? null, strings]));
   const identified = forms.map((form) => ({
     identifiers: isDoubtful(form) ? {} : ownedOnly(form.identifiers, isOwned),
-    isPublished: usualDoi === form.identifiers.doi,
+    // A database has looked up the DOI of a reference without title.
+    isPublished: isOfBook ? usualDoi === form.identifiers.doi : isIndexEntry(form),
   }));
   const print = isOfBook ? {} : fullestPrint(preferred, forms);
   const printedVenue = isOfBook ? null : mostFrequent(venuesOf(forms));

@@ -15,7 +15,7 @@ import { identifierIn } from './wos-reference.ts';
 const surname = String.raw`(?:[\p{L}'’‐-]+ ){0,3}[\p{L}'’‐-]{2,}(?: Jr\.)?`;
 const dotted = String.raw`(?:-?\p{Lu}\p{Ll}?\.[ -]?){1,5}`;
 const leadingName = new RegExp(
-  String.raw`^(${surname}(?:, ${dotted}| ${dotted}| \p{Lu}(?:-?\p{Lu}){0,2}\.?)|[Ee]t al\.)(?:, (?:Jr\.?|III?))?(?:[,;] |$)`,
+  String.raw`^(${surname}(?:, ${dotted}|, \p{Lu}{1,4}\.?| ${dotted}| \p{Lu}(?:-?\p{Lu}){0,2}\.?)|[Ee]t al\.)(?:, (?:Jr\.?|III?))?(?:[,;] |$)`,
   'u',
 );
 /** Some exports name the first author alone, in full: "Aria, Massimo, The title, …". */

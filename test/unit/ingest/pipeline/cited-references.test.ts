@@ -130,6 +130,26 @@ describe('a reference without title', () => {
     ]);
   });
 
+  it('joins references of Scopus at its place although they garble the DOI or the title', async () => {
+    const cited = (title, end = '') => `Berg, A., ${title} (2019) Mud Letters, 9, pp. 31-40${end}`;
+    const scopus = scopusTable(
+      [
+        cited('Salt in the deep fjords', '. , 10.4321/a.'),
+        cited('Salt in the deep fjords'),
+        cited('Brine below the sill'),
+      ].join('; '),
+    );
+    const stores = await temporaryStores();
+    const lists = [citing('Berg A, 2019, MUD LETT, V9, P31, DOI 10.4321/a.31'), scopus].map((text, at) => ({
+      origin: `${at}`,
+      name: `${at}`,
+      text,
+    }));
+    await ingest(stores, { lists, collections: [], sources: [] });
+    const papers = [...stores.library.papers.find([...stores.library.papers.allIds()]).values()];
+    expect(papers.filter(({ status }) => status === 'stub').map(({ id }) => id)).toEqual(['doi:10.4321/a.31']);
+  });
+
   it('stays apart when author, initial, year, volume, page or DOI differs', async () => {
     const changes = [
       ['VANECK', 'HOLM'],

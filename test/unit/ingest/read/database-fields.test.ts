@@ -79,6 +79,12 @@ describe('cited references', () => {
     expect(await citedIn(`Holm E., ${title}, ${venue}, 12, pp. 45-67, (2001)`)).toMatchObject([{ title, venue }]);
   });
 
+  it('of Scopus may have initials without full stops', async () => {
+    expect(
+      await citedIn('Holm, E, van Til, JA, Vik, DJ., Salt in rivers (2001) Mud Letters, 12, pp. 45-67'),
+    ).toMatchObject([{ title: 'Salt in rivers', authors: ['E. Holm', 'J. A. van Til', 'D. J. Vik'] }]);
+  });
+
   it('stay one on each line of a cell when a title has a semicolon', async () => {
     const lines = ['Holm', 'Vik', 'Berg', 'Noor'].map(
       (name, at) => `${name} E (200${at}) Mud flats${at === 1 ? ';' : ':'} their decay. Mar Geol 30${at}, 45-60.`,
