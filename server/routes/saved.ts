@@ -20,7 +20,7 @@ const name = z
   .trim()
   .min(1)
   .max(200)
-  .regex(/^\P{Cc}*$/u, 'must be one line of text');
+  .refine((text) => !/\p{Cc}/u.test(text), 'must be one line of text');
 const oneCollection = {
   path: '/api/collections/{name}',
   example: '/api/collections/Thesis',
