@@ -1,4 +1,5 @@
 /** Requests of several sentences in the box, and the sentences that open an answer. */
+import { readFile } from 'node:fs/promises';
 import { box, column, expect, open, ready, suggestions, test } from './support.ts';
 
 test('a request gets its main answer, says how it was read, and offers its other part', async ({ page }) => {
@@ -37,4 +38,25 @@ test('a plan leaves out what the request says the reader knows', async ({ page }
   const names = column(page).locator('.paper-title b');
   await expect(names.filter({ hasText: /^Zab$/ })).toBeVisible();
   await expect(names.filter({ hasText: 'Paxos Made Simple' })).toHaveCount(0);
+});
+
+for (const [words, title] of [
+  ['BibTeX for Raft', 'Understandable Consensus'],
+  ['export what builds on Dynamo', 'Cassandra'],
+]) {
+  test(`"${words}" downloads these papers`, async ({ page }) => {
+    await open(page, '/');
+    await box(page).fill(words);
+    const download = page.waitForEvent('download');
+    await box(page).press('Enter');
+    expect(await readFile(await (await download).path(), 'utf8')).toContain(title);
+  });
+}
+
+test('words that ask nothing known get questions about their subject', async ({ page }) => {
+  await open(page, '/');
+  await box(page).fill('is Raft still relevant');
+  await expect(page.getByText('Stemma is not sure what you want to know about "Raft".')).toBeVisible();
+  await suggestions(page).filter({ hasText: 'What builds on Raft?' }).click();
+  await expect(page).toHaveURL(/stemma=/);
 });

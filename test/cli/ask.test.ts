@@ -20,6 +20,14 @@ describe('stemma ask', () => {
     expect(stdout).toMatch(/2014 {2}Raft: .* Paxos/);
   });
 
+  it('prints the command for an export, which takes the same words and their format', async () => {
+    const words = 'what builds on paxos, as RIS';
+    const { stderr } = await runCli(['ask', words], { home });
+    expect(stderr).toMatch(/stemma export --ask ["']what builds on paxos, as RIS["']/);
+    expect((await runCli(['export', '--ask', words], { home })).stdout).toMatch(/^TY {2}- [\s\S]*Understandable Consensus/);
+    expect(JSON.parse((await runCli(['ask', '--json', 'BibTeX for Raft'], { home })).stdout).export).toBe('bibtex');
+  });
+
   it('gives the typed question and the answer as JSON', async () => {
     const { code, stdout } = await runCli(['ask', '--json', 'papers like Raft'], { home });
     expect(code).toBe(0);
