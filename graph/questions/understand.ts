@@ -148,7 +148,9 @@ async function readingOf(clause: Clause, all: readonly Clause[], reader: Reader)
   const asked = clause.intents.filter(([intent]) => intent in intentRules);
   const likely = asked.filter(([, each], at) => at === 0 || each >= probability.offered);
   const readings: Interpretation[] = [];
-  for (const [intent] of likely) readings.push(await interpret(intent, clause, all, reader));
+  // Without a name, the less likely questions would be about the whole graph, and of no use.
+  const offered = all.some(({ mentions }) => mentions.length > 0) ? likely : likely.slice(0, 1);
+  for (const [intent] of offered) readings.push(await interpret(intent, clause, all, reader));
   const keyOf = (at: number): string => JSON.stringify(readings[at]?.questions[0]?.question ?? at);
   const { family } = intentRules[asked[0]![0]]!;
   const agreeing = asked.filter(([intent], at) => intentRules[intent]!.family === family || keyOf(at) === keyOf(0));

@@ -24,5 +24,12 @@ export function unexplainedWords(clause: Clause, model: QuestionModel): string[]
       (mentions.length === 0 && at === 0 && frame.length > 2 && own > -2.5)
     );
   });
-  return [...(negation.exec(foldedText(outside)) ?? []), ...unknown.map((word) => nameOf([word]))];
+  // The subject is still to come.
+  const isCut =
+    mentions.length === 0 && /\b(?:read|first|papers|plan|history) (?:about|on|of|for)$/.test(frame.join(' '));
+  return [
+    ...(isCut ? frame.slice(-1) : []),
+    ...(negation.exec(foldedText(outside)) ?? []),
+    ...unknown.map((word) => nameOf([word])),
+  ];
 }

@@ -24,7 +24,9 @@ describe('stemma ask', () => {
     const words = 'what builds on paxos, as RIS';
     const { stderr } = await runCli(['ask', words], { home });
     expect(stderr).toMatch(/stemma export --ask ["']what builds on paxos, as RIS["']/);
-    expect((await runCli(['export', '--ask', words], { home })).stdout).toMatch(/^TY {2}- [\s\S]*Understandable Consensus/);
+    expect((await runCli(['export', '--ask', words], { home })).stdout).toMatch(
+      /^TY {2}- [\s\S]*Understandable Consensus/,
+    );
     expect(JSON.parse((await runCli(['ask', '--json', 'BibTeX for Raft'], { home })).stdout).export).toBe('bibtex');
   });
 

@@ -24,6 +24,9 @@ const leastTitles = 3;
 /** A label that ends with a year or an ellipsis cannot be a topic. */
 const datedOrCut = /(?:\d{4}|\bn\.d\.?-?)[a-z]{0,4}\)?$|…|\.{3}/i;
 
+/** A list may have thousands of papers, and is looked up while a question is typed. Its name lasts until the graph changes. */
+const rankedSections = new WeakMap<NamedThing, readonly string[]>();
+
 export class GraphNames implements Names {
   readonly #store: GraphStore;
   readonly #things: NamedThings;
@@ -144,11 +147,17 @@ export class GraphNames implements Names {
       const whole = thing.isConcept === true ? subject : await this.#topics.withKeyWorks(subject, name);
       return { subject: whole, isExact: true, weight, year: null };
     }
+    if (kind === 'section') {
+      if (!rankedSections.has(thing))
+        rankedSections.set(thing, idsByCitations([...(await this.#store.papers(papers)).values()]));
+      const subject = { text, kind, papers: rankedSections.get(thing)! };
+      return { subject, isExact: true, weight, year: null, ...(thing.isList === true ? { isList: true } : {}) };
+    }
     const known = [...(await this.#store.papers(papers)).values()];
     if (kind === 'paper') return this.#papers.meaning(known[0]!, weight);
     const year = kind === 'system' ? (known[0]?.year ?? null) : null;
     const subject = { text, kind, papers: idsByCitations(known), ...(system === undefined ? {} : { system }) };
-    return { subject, isExact: true, weight, year, ...(thing.isList === true ? { isList: true } : {}) };
+    return { subject, isExact: true, weight, year };
   }
 
   async #inexact(text: string, fitting: readonly PaperMeant[]): Promise<readonly Meaning[]> {
