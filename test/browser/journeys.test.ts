@@ -214,7 +214,7 @@ test('a question in words is answered as it was understood, and a missing paper 
   await expect(suggestions(page)).toHaveText([/visual attention/, /visual attention/]);
   await expect(page.getByRole('button', { name: 'Add it' })).toBeVisible();
   await box(page).fill('what hates paxos?');
-  await expect(page.locator('.search-foot')).toContainText('not a question that Stemma knows');
+  await expect(page.locator('.search-foot')).toContainText('not sure what you want to know about "Paxos"');
   await expect(suggestions(page).first()).toContainText('Paxos');
 });
 
