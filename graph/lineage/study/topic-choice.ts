@@ -157,7 +157,8 @@ function overviewOf<T extends TopicWork>(
       const cited = work.citedBy / mostCited;
       // Labels say what a paper is about, whatever its title has.
       if (topic.isCurated) return { work, fit: 2 * work.belonging ** 2 * (covered + cited), covered: 0 };
-      return { work, fit: cited + focusOf(topic, work.paper), covered };
+      // A cited web page looks like a book.
+      return { work, fit: cited + focusOf(topic, work.paper) / (isStub(graph, work.paper) ? 2 : 1), covered };
     })
     .filter(({ fit }) => fit >= minOverviewFit);
   return scored.sort((a, b) => b.fit + b.covered - (a.fit + a.covered))[0]?.work;
@@ -178,17 +179,26 @@ function commonGround<T extends TopicWork>(graph: CitationGraph, topic: Topic, c
   return most !== undefined && most.count >= core.length / 2 ? [most.work] : [];
 }
 
-/** Finds the members that the world cites most. A graph that grew from a few papers lacks most of their citers. */
+/**
+ * Finds the members that the world cites most. A graph that grew from a few papers lacks most of their citers. They must be nearly as
+ * well known as the key works, and there are none if those have no worldwide counts to compare with, as in a database export.
+ */
 function bestKnown<T extends TopicWork>(
   graph: CitationGraph,
   facts: PaperFacts,
   topic: Topic,
   ranked: readonly T[],
 ): T[] {
+  const key = ranked.slice(0, papersOfTopic.other);
+  if (2 * key.filter(({ paper }) => isStub(graph, paper) && facts.worldwide[paper] === 0).length > key.length)
+    return [];
+  const usual = key.map(({ paper }) => renown(graph, facts, paper)).sort((a, b) => a - b)[key.length >> 1] ?? 0;
   const about = ({ paper }: T): number => topic.about.get(paper) ?? 0;
   const scoreOf = (work: T): number => about(work) * renown(graph, facts, work.paper);
   return ranked
-    .filter((work) => about(work) >= 0.5 && facts.worldwide[work.paper]! > 0)
+    .filter(
+      (work) => about(work) >= 0.5 && facts.worldwide[work.paper]! > 0 && 3 * renown(graph, facts, work.paper) >= usual,
+    )
     .sort((a, b) => scoreOf(b) - scoreOf(a))
     .slice(0, maxBestKnown);
 }

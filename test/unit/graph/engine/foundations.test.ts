@@ -119,6 +119,21 @@ it("has the foundations among a paper's references in its plan", async () => {
   expect(idsOf(await planOf('x:tiger3'))).toEqual(expect.arrayContaining(['x:Efford', 'x:Royle', 'x:tiger0']));
 });
 
+it("keeps an export's classics in a plan when only its records have worldwide counts", async () => {
+  const classics = Array.from({ length: 12 }, (_, at) => cited(`Classic${at}`, 1970 + at));
+  const records = many(10, 'eel', (at) => ({ title: `Eels in lake ${at}`, reportedCitationCount: 30 }));
+  const links = records.flatMap(({ id }) =>
+    classics.map((each) => ({ citing: id, cited: each.id, sources: ['test'] })),
+  );
+  const own = openEngine({
+    store: await storeWith({ papers: [...classics, ...records].map((each) => storedPaper(each)), citations: links }),
+  });
+  const { stages } = await own.plan({ of: (await own.subjects('eels'))[0] });
+  expect(idsOf(stages.flatMap(({ papers }) => papers)).filter((id) => id.includes('Classic')).length).toBeGreaterThan(
+    10,
+  );
+});
+
 it('has the classics without a record in a course on the whole field, and no tools', async () => {
   const ids = idsOf(await planOf('the whole field'));
   expect(ids).toEqual(expect.arrayContaining(['x:Efford', 'x:Jolly']));
