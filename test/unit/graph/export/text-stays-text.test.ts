@@ -38,6 +38,8 @@ it('escapes paths in SARIF, and terminal escapes in the Markdown of a check', ()
     online: { requests: {}, missing: [] },
     unchecked: [],
     notLookedUp: 0,
+    summary: { confirmed: 1, differing: 0, notFound: 0, notChecked: 0 },
+    uncheckedEntries: [],
     accepted: 0,
     path: 'lists/C#-papers?.md',
     findings,
