@@ -10,9 +10,12 @@ const minFit = 0.02;
 const maxSeeds = 30;
 
 /** The heaviest first; they weigh 1 in all. */
-export function topicSeeds(graph: CitationGraph, { about }: Pick<Topic, 'about'>): PaperWeight[] {
+export function topicSeeds(
+  graph: CitationGraph,
+  { about, related = about }: Pick<Topic, 'about' | 'related'>,
+): PaperWeight[] {
   return withSums(graph, (scores) => {
-    for (const [paper, weight] of about) if (weight ** 2 >= minFit) share(graph, paper, weight ** 2, scores);
+    for (const [paper, weight] of related) if (weight ** 2 >= minFit) share(graph, paper, weight ** 2, scores);
     return normalized(scores.heaviest(graph, maxSeeds));
   });
 }

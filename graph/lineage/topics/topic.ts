@@ -11,6 +11,8 @@ export interface Topic {
   readonly members: ReadonlyMap<number, number>;
   /** The same weights for more papers, stubs too. */
   readonly about: ReadonlyMap<number, number>;
+  /** Where few papers have all its words: the weights of all that have some, from which a long reading list is completed. */
+  readonly related?: ReadonlyMap<number, number>;
   /** See `WordMatch`. */
   readonly titled: ReadonlyMap<number, number>;
   /** Only of a thin topic: how many papers are really about it. */
@@ -70,6 +72,7 @@ export function topicOf(
     members,
     about,
     ...(isThin ? { onTopic: own.length } : {}),
+    ...(needsPartial && carried === undefined ? { related: new Map(match.ranked) } : {}),
     titled: match.titled,
     breadth: match.breadth,
     isCurated,
