@@ -5,6 +5,7 @@
 import { maxRequestWords } from '../answers/bounds.ts';
 import type { AskedFormat, Question } from '../answers/question.ts';
 import { fold } from '../model/folding.ts';
+import { grammarWords } from '../model/words.ts';
 import { clausesOf } from './clauses.ts';
 import { intentRules } from './intents.ts';
 import { type Interpretation, interpret, type Weighed } from './interpret.ts';
@@ -34,6 +35,7 @@ export type Understanding =
   | ({ readonly is: 'not-understood' } & Refusal);
 
 const mostChoices = 6;
+const maxTopicWords = 4;
 /** Between the weights of the meaning taken and of others worth naming. */
 const nearlyAsLikely = 1;
 /** A question is run from this probability, and offered from the lower one. */
@@ -56,7 +58,7 @@ export async function understand(
   const titles = (await titledAs(text.trim(), words, reader)).map(aboutIt);
   if (titles.length > 0 && !/ (?:vs|versus) /.test(fold(text))) return chosen(titles);
   const understood = await readRequest(clausesOf(text, thisYear), reader);
-  if (titles.length === 0) return understood;
+  if (titles.length === 0) return (await asBareTopic(words, understood, reader)) ?? understood;
   const isCompared = understood.is === 'understood' && understood.question.ask === 'compare';
   return isCompared ? { ...understood, also: titles.map(({ question }) => question) } : chosen(titles);
 }
@@ -73,6 +75,22 @@ async function titledAs(text: string, words: readonly Word[], { model, lookups }
   if (titled.length > 0 || !isQuestion || words.length < 5) return titled;
   const begun = (await lookups.names.titles?.(text))?.find((title) => fold(title).startsWith(`${fold(text)} `));
   return begun === undefined ? [] : lookups.exactly(begun);
+}
+
+/** Takes a phrase of the graph's titles as a topic, although it has words of questions: "read-only transactions". */
+async function asBareTopic(
+  words: readonly Word[],
+  read: Understanding,
+  { lookups }: Reader,
+): Promise<Understanding | undefined> {
+  if (words.length < 2 || words.length > maxTopicWords || read.is === 'several') return undefined;
+  if (words.some(({ folded }) => grammarWords.has(folded))) return undefined;
+  const question = read.is === 'understood' ? read.question : undefined;
+  if (question !== undefined && (question.of === undefined || question.ask === 'paper')) return undefined;
+  const name = nameOf(words);
+  const [topic] = (await lookups.isInTitles(name)) ? await lookups.topic(name) : [];
+  if (topic === undefined || (topic.subject.thin && question !== undefined)) return undefined;
+  return { is: 'understood', question: aboutIt(topic).question, also: question ? [question] : [] };
 }
 
 function aboutIt({ subject, weight }: Meaning): Weighed {

@@ -212,3 +212,13 @@ it('takes the first words of a title for the paper, not for two things to compar
     question: { ask: 'paper', of: { papers: ['x:goal'] } },
   });
 });
+
+it.each(['flow visualization', 'cluster analysis', 'learning curves'])(
+  'reads the bare topic "%s" as one, although it has a word of questions',
+  async (topic) => {
+    const titled = many(8, 'on', (at) => ({ title: `Notes on ${topic} for crop${at}`, year: 2000 + at }));
+    const engine = await engineOn([...titled, ...many(40, 'other')]);
+    const { question } = await engine.understand(topic, { thisYear: 2026 });
+    expect(question).toMatchObject({ ask: 'paper', of: { kind: 'topic', text: expect.stringContaining(topic) } });
+  },
+);
