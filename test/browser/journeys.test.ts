@@ -177,7 +177,6 @@ test('the parts of a question can be changed', async ({ page }) => {
   await page.getByLabel('Years').selectOption('Since 2000');
   await expect(page).toHaveURL(/way=up&depth=3&from=2000/);
   await ready(page);
-  await page.getByRole('button', { name: 'Show as one tree' }).click();
   await expect(rows(page).first()).toBeVisible();
   const years = await yearsOfRows(page);
   expect(years.length).toBeGreaterThan(5);
