@@ -5,6 +5,7 @@
 import { fold } from '../model/folding.ts';
 import { grammarWords } from '../model/words.ts';
 import type { Lookups } from './lookups.ts';
+import type { QuestionModel } from './model/question-model.ts';
 import type { Meaning } from './names.ts';
 import { foldedText, isQuoted, nameOf, type Word } from './words.ts';
 
@@ -46,14 +47,15 @@ const description =
 /**
  * Returns the names in the order of the clause.
  * @param odds for each word, the log odds that it is part of a name
- * @param knows tells the words that questions have
+ * @param model tells the words, and pairs of words, that questions have
  */
 export async function findNames(
   words: readonly Word[],
   odds: readonly number[],
   lookups: Lookups,
-  knows: (folded: string) => boolean,
+  model: Pick<QuestionModel, 'knows' | 'knowsPair'>,
 ): Promise<Name[]> {
+  const { knows } = model;
   const names: Name[] = [];
   const isFree = (start: number, end = start + 1): boolean =>
     names.every((name) => name.end <= start || name.start >= end);
@@ -82,13 +84,19 @@ export async function findNames(
     if (best !== undefined && !isChance) names.push({ start, end, text, meanings });
   }
   const isFound = names.length > 0;
+  // No example has "X distribution", so the word is the rest of the topic before it.
+  const continuesTopic = (at: number): boolean =>
+    odds[at]! > 0 &&
+    !model.knowsPair('X', words[at]!.folded) &&
+    names.some(({ end, meanings }) => end === at && meanings[0]?.subject.kind === 'topic');
   const isUnknown = (at: number): boolean =>
-    odds[at]! > doubtfulOdds || (odds[at]! > 0 && !isFound && !knows(words[at]!.folded));
+    odds[at]! > doubtfulOdds || continuesTopic(at) || (odds[at]! > 0 && !isFound && !knows(words[at]!.folded));
   for (const [from, to] of runsOf(words.length, (at) => isUnknown(at) && isFree(at))) {
     // Beside a known name, such a word belongs to the question: "in" of "Raft in Japan".
     const isBetween = to === from + 1 && !isFree(from - 1) && !isFree(to);
     const isPlain = (at: number): boolean =>
-      connector.test(words[at]!.folded) || (knows(words[at]!.folded) && (isBetween || odds[at]! < likelyOdds));
+      connector.test(words[at]!.folded) ||
+      (knows(words[at]!.folded) && !continuesTopic(at) && (isBetween || odds[at]! < likelyOdds));
     const start = from + Number(!isFree(from - 1) && isPlain(from));
     const end = to - Number(!isFree(to) && isPlain(to - 1));
     if (start < end) names.push({ start, end, text: nameOf(words.slice(start, end)), meanings: [] });
@@ -96,11 +104,17 @@ export async function findNames(
   return joinUnknown(
     names.sort((a, b) => a.start - b.start),
     words,
+    (at) => odds[at]! >= likelyOdds || !knows(words[at]!.folded) || continuesTopic(at),
   );
 }
 
-/** Joins an unknown name with the names right beside it: the graph lacks "marine biology", though it has "biology". */
-function joinUnknown(names: readonly Name[], words: readonly Word[]): Name[] {
+/**
+ * Joins an unknown name with the names right beside it: the graph lacks "marine biology", though it has "biology".
+ * Topics side by side are one unknown name too: "optimal transport".
+ */
+function joinUnknown(names: readonly Name[], words: readonly Word[], isNameWord: (at: number) => boolean): Name[] {
+  const isTopic = ({ start, meanings }: Name): boolean =>
+    meanings[0]?.subject.kind === 'topic' && isNameWord(start) && !isQuoted(words[start]!);
   const groups: Name[][] = [];
   for (const name of names) {
     const isBeside = groups.at(-1)?.at(-1)?.end === name.start && !/[,;:]$/.test(words[name.start - 1]!.text);
@@ -108,7 +122,8 @@ function joinUnknown(names: readonly Name[], words: readonly Word[]): Name[] {
     else groups.push([name]);
   }
   return groups.flatMap((group) => {
-    if (group.length === 1 || group.every(({ meanings }) => meanings.length > 0)) return group;
+    const areKnown = group.every(({ meanings }) => meanings.length > 0) && !group.every(isTopic);
+    if (group.length === 1 || areKnown) return group;
     const [start, end] = [group[0]!.start, group.at(-1)!.end];
     const [longest] = group.filter(({ meanings }) => meanings.length > 0).sort((a, b) => b.text.length - a.text.length);
     return { start, end, text: nameOf(words.slice(start, end)), meanings: [], part: longest?.meanings ?? [] };

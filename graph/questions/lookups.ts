@@ -53,8 +53,10 @@ export class Lookups {
     name: string,
     lookup: (text: string) => Promise<readonly Meaning[]>,
   ): Promise<readonly Meaning[]> {
-    for (const { text, kinds } of nameVariants(name)) {
-      const found = (await lookup(text)).filter(({ subject }) => kinds?.includes(subject.kind) ?? true);
+    for (const { text, kinds, isExact } of nameVariants(name)) {
+      const found = (await (isExact ? this.verbatim(text) : lookup(text))).filter(
+        ({ subject }) => kinds?.includes(subject.kind) ?? true,
+      );
       const meanings = found.length === 0 && name.endsWith('(topic)') ? await this.topic(text) : found;
       if (meanings.length > 0) return meanings;
     }

@@ -42,12 +42,15 @@ export interface Names {
 }
 
 export interface NameVariant {
+  /** Counts only if something is called exactly so. */
+  readonly isExact?: true;
   readonly text: string;
   readonly kinds?: readonly SubjectKind[];
 }
 
 const decorations =
   'papers?|articles?|works?|publication|whitepaper|white paper|algorithms?|protocols?|systems?|databases?|theorem|problem|result|proof|thesis|dissertation|techniques?|methods?|framework|engine|language|approach|concepts?|ideas?|designs?|world|community|research';
+const topicEnding = /\s(?:systems?|databases?|engine|language|designs?|world|community)$/i;
 const kindWords: Readonly<Record<string, SubjectKind>> = {
   topic: 'topic',
   subject: 'topic',
@@ -81,7 +84,13 @@ export function nameVariants(text: string): readonly NameVariant[] {
   if (behind !== null) add(behind[1]!, kindWords[behind[2]!.toLowerCase()]);
   const work = /^(.+) (?:paper|article|book)$/i.exec(plain);
   if (work !== null) add(work[1]!, 'paper');
-  add(plain.replace(new RegExp(`\\s+(?:${decorations})$`, 'i'), ''));
-  add(plain.replace(new RegExp(`^(?:${decorations})(?: (?:of|about|on|called|named|by|from))?\\s+`, 'i'), ''));
+  if (!topicEnding.test(plain)) add(plain.replace(new RegExp(`\\s+(?:${decorations})$`, 'i'), ''));
+  add(plain.replace(new RegExp(`^(?:${decorations}) (?:of|about|on|called|named|by|from)\\s+`, 'i'), ''));
+  // "The Dynamo system" is Dynamo, but "power systems" are not about power, nor "language models" about models.
+  for (const around of [`\\s+(?:${decorations})$`, `^(?:${decorations})\\s+`]) {
+    const rest = plain.replace(new RegExp(around, 'i'), '');
+    if (variants.every((variant) => variant.text !== rest || variant.kinds))
+      variants.push({ text: rest, kinds: ['paper', 'system', 'section'], isExact: true });
+  }
   return variants;
 }

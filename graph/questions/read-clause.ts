@@ -54,7 +54,7 @@ export async function readClause(typed: readonly Word[], reader: Reader, variati
     word.folded === 'L' || isQuoted(word) || variation.plain?.includes(word) === true;
   const tagged = variation.mayBeStatement ? model.nameOdds(words) : nameOdds(words, model);
   const odds = tagged.map((each, at) => (isOutside(words[at]!) ? -Infinity : each));
-  const names = await findNames(words, odds, lookups, model.knows);
+  const names = await findNames(words, odds, lookups, model);
   const frame = words.flatMap(({ folded }, at) => {
     const name = names.find(({ start, end }) => start <= at && at < end);
     return name === undefined ? [folded] : name.start === at ? ['X'] : [];
@@ -107,7 +107,9 @@ export async function* otherReadings(typed: readonly Word[], first: Clause, read
   const kept = new Set(named.flatMap(({ start, end }) => words.slice(start, end)));
   const respelt = typed.map((word) => {
     const right = kept.has(word) ? undefined : model.corrected(word.folded);
-    return right === undefined ? word : { text: right, folded: right };
+    // "Recommender" is another word, not a slip for "recommend".
+    const isLonger = right !== undefined && word.folded.startsWith(right) && word.folded.length > right.length + 1;
+    return right === undefined || isLonger ? word : { text: right, folded: right };
   });
   if (respelt.some((word, at) => word !== typed[at])) yield readClause(respelt, reader);
   if (Object.keys(first.qualifiers).length > 0) {

@@ -36,7 +36,7 @@ export async function refusalOf(
     clause.frame.every((word) => word === 'X') ||
     (clause.mentions.length === 0 && !reader.model.isCommon(clause.frame[0] ?? ''));
   const typed = best?.unknown ?? (isBare && clause.mentions.length === 0 ? nameOf(clause.words) : undefined);
-  const unknown = typed && nameVariants(typed).at(-1)!.text;
+  const unknown = typed && nameVariants(typed).findLast(({ isExact }) => !isExact)!.text;
   const search = wordsToSearch(unknown ? wordsOf(unknown) : clause.words, reader);
   const subject = readings.find((each) => each.subject.length > 0 && !each.subject[0]!.isList)?.subject[0];
   const usual: readonly Ask[] =

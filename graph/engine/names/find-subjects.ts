@@ -6,8 +6,9 @@ import { fetchAdvice } from '../missing-topic.ts';
 
 /** The likeliest first. */
 export async function findMeanings(names: Names, text: string): Promise<readonly Meaning[]> {
-  for (const { text: name, kinds } of nameVariants(text.trim())) {
-    const meanings = (await names.meanings(name)).filter(({ subject }) => kinds?.includes(subject.kind) ?? true);
+  for (const { text: name, kinds, isExact } of nameVariants(text.trim())) {
+    const found = await names.meanings(name, isExact && 'exact');
+    const meanings = found.filter(({ subject }) => kinds?.includes(subject.kind) ?? true);
     if (meanings.length > 0) return meanings.sort((a, b) => b.weight - a.weight);
     if (text.trim().endsWith('(topic)')) return names.meanings(name, 'topic');
   }
