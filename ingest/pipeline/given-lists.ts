@@ -42,8 +42,9 @@ export function listReport(library: Library, { list, items, warnings }: ReadList
   };
 }
 
-/** The papers that the stored version of a list names, if its text has changed since. */
-export function listedPapers(library: Library, { id, text }: ReadList['list']): StoredPaper[] {
+/** The papers that the stored version of a list names, if its text has changed since. A folder reports its own removals. */
+export function listedPapers(library: Library, { id, text, format }: ReadList['list']): StoredPaper[] {
+  if (format === 'pdfs') return [];
   if (library.lists.head(id) === undefined || library.lists.some([id])[0]!.text === text) return [];
   return [...library.papers.find([...new Set(library.lists.entries(id).flatMap(({ papers }) => papers))]).values()];
 }

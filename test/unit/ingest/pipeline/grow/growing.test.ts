@@ -88,7 +88,7 @@ describe('cited works without titles', () => {
     const { run, stores } = await homeWith(works, ['openalex', 'crossref']);
     await ingest(stores, { ...request, sources: [] });
     await run(fetchTitles, { limit: 1 });
-    expect(await cited(stores)).toEqual(expect.arrayContaining([id(1), 'Anonymous 1995, J Ecol 6']));
+    expect(await cited(stores)).toEqual(expect.arrayContaining([id(1), 'J Ecol 6, 1 (1995)']));
     expect((await run(fetchTitles, { papers: [id(1), id(2)] })).titles).toEqual({ asked: 1, found: 1 });
   });
 
