@@ -51,7 +51,12 @@ function operation(route: AnyRoute, isClosed: boolean): JsonObject {
     parameters: [...parameters(route.params, 'path'), ...parameters(route.query, 'query')],
     ...(route.body === undefined
       ? {}
-      : { requestBody: { required: true, content: { 'application/json': { schema: reference(route.body) } } } }),
+      : {
+          requestBody: {
+            required: !route.body.safeParse({}).success,
+            content: { 'application/json': { schema: reference(route.body) } },
+          },
+        }),
     responses: { 200: success(route), default: problemResponse() },
     ...(isClosed ? { security: [{ token: [] }] } : {}),
   };

@@ -142,8 +142,8 @@ export const savedRoutes: readonly AnyRoute[] = [
     writes: true,
     body: z
       .strictObject({
-        skip: z.array(paperId).max(maxSkipped).default([]),
-        include: z.array(paperId).max(maxIncluded).default([]),
+        skip: z.array(paperId).max(maxSkipped),
+        include: z.array(paperId).max(maxIncluded),
       })
       .meta({ id: 'PlanChoicesChange' }),
     handle: async ({ query, body }, context) => {

@@ -143,6 +143,7 @@ describe('what a reader keeps', () => {
       .put(`/api/plan-choices?of=${bees}`)
       .send({ skip: [bees], include: [paxos] })
       .expect(200);
+    await request(app).put(`/api/plan-choices?of=${bees}`).expect(400);
     await ingest(stores, { lists: [bib('more', '10.1000/bees')], collections: [], sources: [] });
     const now = 'doi:10.1000/bees';
     const kept = async () => {
