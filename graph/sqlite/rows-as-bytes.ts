@@ -19,8 +19,8 @@ export function asBytes(sql: string, columns: number): string {
 }
 
 /** @param onDamage told of each row with letters that cannot be read; they are U+FFFD in it */
-export function decodeRows(bytes: Buffer, onDamage: (row: Row) => void): Row[] {
-  const rows = JSON.parse(bytes.toString('utf8')) as Row[];
+export function decodeRows(bytes: Uint8Array, onDamage: (row: Row) => void): Row[] {
+  const rows = JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('utf8')) as Row[];
   if (!isUtf8(bytes)) for (const row of rows) if (row.some(isDamaged)) onDamage(row);
   return rows;
 }
