@@ -22,6 +22,5 @@ export default defineConfig({
     teardownTimeout: 30_000,
     pool: 'forks',
     isolate: false,
-    experimental: { fsModuleCache: true },
   },
 });
