@@ -36,6 +36,7 @@ describe('the reference of routes', () => {
       'POST /api/ask': { question: { ask: 'descendants', of: paxos } },
       'PATCH /api/collections/{name}': { add: [parliament] },
       'PUT /api/notes/{id}': { text: 'Read section 2 first.' },
+      'PUT /api/plan-choices': { skip: [parliament], include: [] },
       'POST /api/workspaces': { name: 'crispr' },
       'POST /api/workspaces/{workspace}/rename': { name: 'gene-editing' },
       'POST /api/lists': { name: 'list', text: '- [Paxos](https://example.org/)' },
