@@ -46,7 +46,9 @@ export function landmarkLayout(
     ({ year }) => year!,
   );
   const cells = yearCells(new Map([...dated].map(([year, own]) => [year, own.length])), {
-    ...{ left: gutter + maxRadius, right: width - Math.min(marginRight, width / 12), cell: pitch },
+    left: gutter + maxRadius,
+    right: width - Math.min(marginRight, width / 12),
+    cell: pitch,
   });
   const columns = new Map(cells.years.map(({ year, from, to }) => [year, { x: cells.xs[from]!, cells: to - from }]));
   const xOf = ({ year }: FieldPaper) => columns.get(year!)!.x;

@@ -17,7 +17,8 @@ export function lineShapes({ kind, scene, looks, highlighted }: MapModel, colors
     opacity: highlighted === null || highlighted.has(childOf(line)) ? opacity : 0.1,
   }));
   return [...groupBy(lines, (line) => `${line.stroke} ${line.opacity}`).values()].map((alike) => ({
-    ...{ shape: 'path', 'stroke-width': areFew ? 1.4 : 1 },
+    shape: 'path',
+    'stroke-width': areFew ? 1.4 : 1,
     ...alike[0]!,
     d: alike.map(({ d }) => d).join(''),
   }));

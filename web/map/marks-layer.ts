@@ -76,7 +76,9 @@ export function relationShapes(
   colors: MapColors,
 ): Shape[] {
   return lines.map((line) => ({
-    ...{ shape: 'path', d: linePath(line, places) ?? '', 'stroke-width': line.kind === 'branch' ? 3 : 1.4 },
+    shape: 'path',
+    d: linePath(line, places) ?? '',
+    'stroke-width': line.kind === 'branch' ? 3 : 1.4,
     ...(line.kind === 'branch' || line.citing === active
       ? { stroke: colors.older }
       : { stroke: colors.newer, 'stroke-dasharray': '5 3' }),

@@ -10,8 +10,11 @@ import { lastPlan } from '../state/last-visit.ts';
 
 /** Trees, paths and comparisons are pictures, and belong to the map. */
 const tabOfKind: Readonly<Record<string, string>> = {
-  ...{ plan: 'Study plan', story: 'Story', network: 'Network' },
-  ...{ list: 'Papers', 'most-cited': 'Papers' },
+  plan: 'Study plan',
+  story: 'Story',
+  network: 'Network',
+  list: 'Papers',
+  'most-cited': 'Papers',
 };
 
 export function ViewTabs() {

@@ -41,8 +41,17 @@ async function asList(store: GraphStore, { id, name, papers }: SavedCollection) 
   const inGraph = new Set(present.values());
   const entries = [...titles].map(
     ([key, text], at): ListLine => ({
-      ...{ key, text, line: at + 1, order: at + 1, section: [], prose: null, links: [], confidence: null },
-      ...{ kind: 'paper', kindReason: 'saved', decidedBy: 'person' },
+      key,
+      text,
+      line: at + 1,
+      order: at + 1,
+      section: [],
+      prose: null,
+      links: [],
+      confidence: null,
+      kind: 'paper',
+      kindReason: 'saved',
+      decidedBy: 'person',
       ...(inGraph.has(key) ? { status: 'matched', papers: [key] } : { status: 'unresolved', papers: [] }),
     }),
   );

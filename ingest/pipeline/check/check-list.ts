@@ -104,7 +104,9 @@ async function examineList(stores: Stores, request: CheckRequest, searched?: Ver
   );
   const named = verified.flatMap(({ records }) => records);
   return {
-    ...{ list, isWanted, summary },
+    list,
+    isWanted,
+    summary,
     findings: [
       ...published(list),
       ...repeated(list),

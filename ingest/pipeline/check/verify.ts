@@ -103,7 +103,10 @@ async function verifyMention(
     const doi = records.find(({ identifiers }) => identifiers.doi !== undefined)?.identifiers.doi ?? null;
     const isCertain = isSure && differences.length === 0 && borrowed.key.startsWith('doi:');
     findings.unshift({
-      ...{ kind: 'other-paper', line: entry.line, subject: shorten(mention.title), reason: leadsTo(borrowed) },
+      kind: 'other-paper',
+      line: entry.line,
+      subject: shorten(mention.title),
+      reason: leadsTo(borrowed),
       certainty: isCertain ? 'certain' : 'open',
       proposal: doi === null ? 'check the identifier' : `the paper of this title has doi:${doi}`,
       edits: isCertain ? editsOf(list, checked, { fields: withDoi(mention, doi) }) : [],

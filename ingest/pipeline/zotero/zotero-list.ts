@@ -46,7 +46,9 @@ export async function zoteroList(name: string, zotero: Zotero): Promise<ListText
     origin: `zotero:${[group && `group/${group.id}`, root?.key].filter(Boolean).join('/')}`,
     // The title of a list is its name without folders and file ending.
     name: title.replace(/[\\/]|\.(?=[a-z]{1,8}$)/gi, ' '),
-    ...{ text, format: 'csl-json', files },
+    text,
+    format: 'csl-json',
+    files,
   };
 }
 

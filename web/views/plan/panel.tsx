@@ -34,7 +34,9 @@ export function PlanPanel({ question, answer }: Shown<PlanQuestion, PlanAnswer>)
   const isEstimate = answer.stages.some(({ papers }) => papers.some(({ lengthUnknown }) => lengthUnknown));
   const total = (hours: number): number => (isEstimate ? Math.round(hours) : hours);
   const rowOf = ({ paper, why: says, hours, lengthUnknown, listed, companions }: PlannedPaper): ListedPaper => ({
-    ...{ paper, says, place: places.get(paper.id)! },
+    paper,
+    says,
+    place: places.get(paper.id)!,
     isListed: listed && starsTell(answer.stages.flatMap(({ papers }) => papers)),
     end: (tabIndex) => (
       <>
