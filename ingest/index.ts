@@ -114,4 +114,4 @@ export {
 } from './sources/registry.ts';
 export { ZoteroApi } from './sources/zotero/zotero-api.ts';
 export type { Zotero } from './sources/zotero/zotero-items.ts';
-export { ruleInWords } from './works/rules-in-words.ts';
+export { ruleInWords } from './works/merge/rules-in-words.ts';

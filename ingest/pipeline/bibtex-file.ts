@@ -11,8 +11,8 @@ import type { SourceRecord } from '../evidence.ts';
 import { splitBibtex } from '../read/bibtex/bibtex-entries.ts';
 import type { BibliographicRecord, PaperMention } from '../read/entry/read-item.ts';
 import { readListText } from '../read/read-list-text.ts';
-import { toForms } from '../works/forms.ts';
-import { mergeForms } from '../works/merge-forms.ts';
+import { toForms } from '../works/forms/forms.ts';
+import { mergeForms } from '../works/merge/merge-forms.ts';
 import { entryFinder } from './same-entry.ts';
 
 export interface BibtexFile {

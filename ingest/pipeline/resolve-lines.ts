@@ -13,7 +13,7 @@ import { detectFormat, type ListFormat } from '../read/formats.ts';
 import { readListText } from '../read/read-list-text.ts';
 import { readReferenceLines } from '../read/text/reference-lines.ts';
 import type { MetadataSource } from '../sources/metadata-source.ts';
-import { chooseId, titleId } from '../works/paper-id.ts';
+import { chooseId, titleId } from '../works/forms/paper-id.ts';
 import { findMentions } from './online/find-online.ts';
 import { FoundWorks } from './online/found-works.ts';
 import { namedParts, type PartsMissing } from './online/parts-missing.ts';

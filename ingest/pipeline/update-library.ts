@@ -11,7 +11,7 @@ import type { OnMerged } from '../library/evidence/part-merger.ts';
 import type { ChangedKey } from '../library/identity/key-rows.ts';
 import type { Library } from '../library/library.ts';
 import type { ListHead } from '../library/lists/list-rows.ts';
-import type { Decided } from '../works/clusters.ts';
+import type { Decided } from '../works/merge/clusters.ts';
 import { type DecisionsInForce, putInForce } from './decisions-in-force.ts';
 import { evidenceOfList, keptKey, listKey } from './list-evidence.ts';
 import type { ReadList } from './list-input.ts';

@@ -1,7 +1,7 @@
 /** Random evidence in which many records and strings are nearly alike. */
 import fc from 'fast-check';
 import type { Evidence } from '../../ingest/evidence.ts';
-import type { Decided } from '../../ingest/works/clusters.ts';
+import type { Decided } from '../../ingest/works/merge/clusters.ts';
 import { record, reference } from './evidence.ts';
 
 const someTitles = [

@@ -1,7 +1,7 @@
 /** Merged forms in memory, as the library keeps them in its file. */
-import type { Form } from '../../ingest/works/forms.ts';
-import type { KnownForm, KnownForms, MergedChange } from '../../ingest/works/merge-changes.ts';
-import { identityKeys, titleKeys } from '../../ingest/works/shared-keys.ts';
+import type { Form } from '../../ingest/works/forms/forms.ts';
+import type { KnownForm, KnownForms, MergedChange } from '../../ingest/works/merge/merge-changes.ts';
+import { identityKeys, titleKeys } from '../../ingest/works/pairs/shared-keys.ts';
 
 export class FormsInMemory implements KnownForms {
   readonly #components = new Map<number, readonly Form[]>();

@@ -5,11 +5,11 @@
 import type { Citation } from '../../graph/model/citation.ts';
 import type { Alias, PaperRecord, ReferenceString } from '../../graph/model/paper.ts';
 import type { Evidence, SourceReference } from '../../ingest/evidence.ts';
-import type { Ambiguity, Decided } from '../../ingest/works/clusters.ts';
-import { FormReader, toForms } from '../../ingest/works/forms.ts';
-import { combineInfluence } from '../../ingest/works/influence.ts';
-import { type MergedForms, mergeForms } from '../../ingest/works/merge-forms.ts';
-import type { Work } from '../../ingest/works/work.ts';
+import { FormReader, toForms } from '../../ingest/works/forms/forms.ts';
+import type { Ambiguity, Decided } from '../../ingest/works/merge/clusters.ts';
+import { type MergedForms, mergeForms } from '../../ingest/works/merge/merge-forms.ts';
+import { combineInfluence } from '../../ingest/works/paper/influence.ts';
+import type { Work } from '../../ingest/works/paper/work.ts';
 
 export interface MergeCounts {
   readonly records: number;

@@ -1,6 +1,6 @@
 /** What persons decided, held against each other and against the graph: contradictions and ids of nobody are told. */
 import { parseIdentifier } from '../../../graph/model/identifiers.ts';
-import type { Decided } from '../../works/clusters.ts';
+import type { Decided } from '../../works/merge/clusters.ts';
 import type { ListDecisions } from './decisions.ts';
 
 export interface CheckedDecided {

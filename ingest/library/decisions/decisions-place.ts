@@ -5,7 +5,7 @@
 import { fold } from '../../../graph/model/folding.ts';
 import type { ListItem } from '../../../graph/model/reading-list.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
-import { editRatio } from '../../works/title-similarity.ts';
+import { editRatio } from '../../works/compare/title-similarity.ts';
 import type { EntryDecision, FiledDecision, ListDecisions } from './decisions.ts';
 
 type Item = Pick<ListItem, 'key' | 'text' | 'line'> & {

@@ -4,7 +4,7 @@
  * can be used is warned of, by file and line, and the rest counts.
  */
 import { StemmaError } from '../../../graph/model/errors.ts';
-import type { Decided } from '../../works/clusters.ts';
+import type { Decided } from '../../works/merge/clusters.ts';
 import { type JsonPlaces, jsonPlaces, pathKey, syntaxErrorLine } from './decisions-json.ts';
 
 export interface ListDecisions extends Decided {

@@ -4,7 +4,7 @@
  */
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
-import type { Decided } from '../../works/clusters.ts';
+import type { Decided } from '../../works/merge/clusters.ts';
 import type { ChangeNotes } from '../change-notes.ts';
 import { FormerIds } from '../identity/former-ids.ts';
 import { type ChangedKey, KeyRows } from '../identity/key-rows.ts';

@@ -1,8 +1,8 @@
 /** All keys under which a form is looked for: by a merge, by a line of a list, by a citation without a title. */
 import { fold } from '../../../graph/model/folding.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
-import type { Form } from '../../works/forms.ts';
-import { identityKeys, pairKeys } from '../../works/shared-keys.ts';
+import type { Form } from '../../works/forms/forms.ts';
+import { identityKeys, pairKeys } from '../../works/pairs/shared-keys.ts';
 import { hashKey } from './key-hash.ts';
 
 /** Whoever cites a work without its title names the first authors. */

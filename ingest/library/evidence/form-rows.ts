@@ -4,8 +4,8 @@ import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { insertAll } from '../../../graph/sqlite/documents.ts';
 import { unpackReference } from '../../../graph/sqlite/packed.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
-import { type Form, type FormReader, type Print, toPrint, withPrints } from '../../works/forms.ts';
-import type { KnownForm, KnownForms } from '../../works/merge-changes.ts';
+import { type Form, type FormReader, type Print, toPrint, withPrints } from '../../works/forms/forms.ts';
+import type { KnownForm, KnownForms } from '../../works/merge/merge-changes.ts';
 import { hashedKeysOf, hashes } from './form-keys.ts';
 import { hashKey } from './key-hash.ts';
 

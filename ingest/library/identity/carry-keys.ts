@@ -1,8 +1,8 @@
 /** Carries citation keys through a merge: a key follows its work, whatever becomes of the work's id. */
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { isUsableKey } from '../../../graph/names/citation-keys.ts';
-import type { MergedForms } from '../../works/merge-forms.ts';
-import type { Work } from '../../works/work.ts';
+import type { MergedForms } from '../../works/merge/merge-forms.ts';
+import type { Work } from '../../works/paper/work.ts';
 import type { KeyedPaper, KeyRows } from './key-rows.ts';
 import { type FindPapers, weight } from './successors.ts';
 

@@ -5,7 +5,7 @@
 import type { Alias } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList, runForAll } from '../../../graph/sqlite/documents.ts';
-import type { Decided } from '../../works/clusters.ts';
+import type { Decided } from '../../works/merge/clusters.ts';
 
 export class FormerIds {
   readonly #connection: Connection;

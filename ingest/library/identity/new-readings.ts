@@ -2,7 +2,7 @@
 import { groupBy } from '../../../graph/model/group-by.ts';
 import type { SourceReference } from '../../evidence.ts';
 import { normalizeTitle } from '../../titles.ts';
-import { editRatio } from '../../works/title-similarity.ts';
+import { editRatio } from '../../works/compare/title-similarity.ts';
 
 /** Shorter texts, such as "Ibid." or a surname with a year, are part of many references. */
 const minLetters = 20;

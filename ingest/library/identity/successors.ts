@@ -2,9 +2,9 @@
 import { groupBy } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
-import type { Form } from '../../works/forms.ts';
-import { toPair } from '../../works/pairs.ts';
-import type { Work } from '../../works/work.ts';
+import type { Form } from '../../works/forms/forms.ts';
+import { toPair } from '../../works/pairs/pairs.ts';
+import type { Work } from '../../works/paper/work.ts';
 import type { ReplacedWorks } from '../papers/work-rows.ts';
 
 /** Papers of the library after the merge, imported ones too, by id or alias. */

@@ -1,6 +1,6 @@
 /** Finds the work that a Web of Science reference names: "Efford M, 2004, OIKOS, V106, P598". */
 import { readWosReference } from '../../read/cited/wos-reference.ts';
-import { FormReader } from '../../works/forms.ts';
+import { FormReader } from '../../works/forms/forms.ts';
 import type { Library } from '../library.ts';
 
 /** Works of one surname and year that are searched for a volume and page. */

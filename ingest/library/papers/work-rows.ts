@@ -4,7 +4,7 @@ import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList, insertAll } from '../../../graph/sqlite/documents.ts';
 import { packPaper, unpackPaper } from '../../../graph/sqlite/packed.ts';
-import type { MergedForms } from '../../works/merge-forms.ts';
+import type { MergedForms } from '../../works/merge/merge-forms.ts';
 
 /** Works that a merge replaced, and those in their place. */
 export interface ReplacedWorks {

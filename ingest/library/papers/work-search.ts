@@ -2,8 +2,8 @@
 import { foldLetters } from '../../../graph/model/folding.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { FormReader } from '../../works/forms.ts';
-import { titleKeys } from '../../works/shared-keys.ts';
+import { FormReader } from '../../works/forms/forms.ts';
+import { titleKeys } from '../../works/pairs/shared-keys.ts';
 import { authorKey, hashes } from '../evidence/form-keys.ts';
 import type { WorkRows } from './work-rows.ts';
 

@@ -6,9 +6,9 @@ import { distance } from 'fastest-levenshtein';
 import { fold } from '../../../graph/model/folding.ts';
 import { isUnnamed, namesBody } from '../../../graph/model/name-parts.ts';
 import { normalizeTitle, singular, withoutMarkup } from '../../titles.ts';
-import { titleNumerals } from '../../works/numerals.ts';
-import { toSurname } from '../../works/surnames.ts';
-import { areSameVenue, toVenue, type Venue } from '../../works/venues.ts';
+import { titleNumerals } from '../../works/compare/numerals.ts';
+import { toSurname } from '../../works/compare/surnames.ts';
+import { areSameVenue, toVenue, type Venue } from '../../works/compare/venues.ts';
 import { americanSpelling } from './title-slips.ts';
 
 /** Spelling, articles, numbers, formulas and a missing subtitle do not count. */

@@ -6,7 +6,7 @@ import { shorten } from '../../../graph/model/shorten.ts';
 import { listSource } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
-import { isFromDatabase, toDescribed } from '../../works/borrowed-identifiers.ts';
+import { isFromDatabase, toDescribed } from '../../works/merge/borrowed-identifiers.ts';
 import { contradicts } from '../resolve/resolve-mention.ts';
 import { type Witness, witnessesOf } from './witnesses.ts';
 

@@ -7,9 +7,9 @@ import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
-import { compareDescriptions, toComparable } from '../../works/compare.ts';
-import { compareAuthors } from '../../works/surnames.ts';
-import { titleSimilarity } from '../../works/title-similarity.ts';
+import { compareDescriptions, toComparable } from '../../works/compare/compare.ts';
+import { compareAuthors } from '../../works/compare/surnames.ts';
+import { titleSimilarity } from '../../works/compare/title-similarity.ts';
 import { titleSlips } from './title-slips.ts';
 
 export type Witness = Omit<SourceRecord, 'provenance'>;

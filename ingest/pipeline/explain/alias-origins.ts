@@ -1,6 +1,6 @@
 /** Which other ids lead to a work, and who gave them to it. */
-import type { Form } from '../../works/forms.ts';
-import { identityKeys } from '../../works/shared-keys.ts';
+import type { Form } from '../../works/forms/forms.ts';
+import { identityKeys } from '../../works/pairs/shared-keys.ts';
 import type { PaperEvidence } from './field-origins.ts';
 
 export interface AliasOrigin {

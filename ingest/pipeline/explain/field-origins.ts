@@ -2,7 +2,7 @@
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord, ReferenceString } from '../../../graph/model/paper.ts';
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
-import type { Form } from '../../works/forms.ts';
+import type { Form } from '../../works/forms/forms.ts';
 
 export interface FieldOrigin {
   readonly field: string;

@@ -1,17 +1,17 @@
 /** The surest chain that ties the forms of one work together, told with the rules that the merge goes by. */
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
-import { compareDescriptions } from '../../works/compare.ts';
-import type { Form } from '../../works/forms.ts';
-import { isSameLocation } from '../../works/locator.ts';
-import { placeRule } from '../../works/place-rule.ts';
-import { recordRule } from '../../works/record-rules.ts';
-import { isRetitled } from '../../works/retitled.ts';
-import { ruleInWords } from '../../works/rules-in-words.ts';
-import { identityKeys } from '../../works/shared-keys.ts';
+import { compareDescriptions } from '../../works/compare/compare.ts';
+import type { Form } from '../../works/forms/forms.ts';
+import { isSameLocation } from '../../works/forms/locator.ts';
+import { ruleInWords } from '../../works/merge/rules-in-words.ts';
+import { placeRule } from '../../works/pairs/place-rule.ts';
+import { recordRule } from '../../works/pairs/record-rules.ts';
+import { isRetitled } from '../../works/pairs/retitled.ts';
+import { identityKeys } from '../../works/pairs/shared-keys.ts';
 import { decidedOf, type StoredDecided } from './stored-decided.ts';
 
 export interface Tie {
-  /** A letter of `works/compare.ts`, or `identifier`, `title-id`, `same-as`, `acm-twin`, `preprint`, `versions` … */
+  /** A letter of `works/compare/compare.ts`, or `identifier`, `title-id`, `same-as`, `acm-twin`, `preprint`, `versions` … */
   readonly rule: string;
   /** The member above that it agrees with. */
   readonly with: string;

@@ -4,10 +4,10 @@ import type { PaperRecord } from '../../../graph/model/paper.ts';
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
 import { authorNames } from '../../evidence.ts';
 import type { Stores } from '../../library/stores.ts';
-import { compareDescriptions, similarityFloor, type Verdict } from '../../works/compare.ts';
-import { type Form, toForms } from '../../works/forms.ts';
-import { recordRule } from '../../works/record-rules.ts';
-import { ruleInWords } from '../../works/rules-in-words.ts';
+import { compareDescriptions, similarityFloor, type Verdict } from '../../works/compare/compare.ts';
+import { type Form, toForms } from '../../works/forms/forms.ts';
+import { ruleInWords } from '../../works/merge/rules-in-words.ts';
+import { recordRule } from '../../works/pairs/record-rules.ts';
 import { alikePapers } from './alike-papers.ts';
 import type { PaperEvidence } from './field-origins.ts';
 import { keysOf, rounded } from './join-forms.ts';
@@ -20,7 +20,7 @@ export interface NearMiss {
   readonly year: number | null;
   /** Of the titles, in [0, 1]. */
   readonly similarity: number;
-  /** `different-from` a person's word; a rule of `works/compare.ts`; `different-dois`; `others-speak-against`; `printed-identifier`. */
+  /** `different-from` a person's word; a rule of `works/compare/compare.ts`; `different-dois`; `others-speak-against`; `printed-identifier`. */
   readonly rule: string;
   readonly because: string;
 }

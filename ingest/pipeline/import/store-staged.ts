@@ -5,7 +5,7 @@ import { keyImported } from '../../library/identity/carry-keys.ts';
 import type { StagedGraph, StagedLinks, StagedPaper } from '../../library/imports/staged-graph.ts';
 import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
-import { isOtherWork, toDescribed } from '../../works/borrowed-identifiers.ts';
+import { isOtherWork, toDescribed } from '../../works/merge/borrowed-identifiers.ts';
 import { followIfThere } from '../follow-library.ts';
 
 export interface ImportReport {

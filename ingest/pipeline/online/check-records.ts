@@ -8,7 +8,7 @@ import { shorten } from '../../../graph/model/shorten.ts';
 import { distinctWords } from '../../../graph/model/words.ts';
 import { authorNames, recordKeys, type SourceRecord } from '../../evidence.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
-import { compareAuthors, toSurnames } from '../../works/surnames.ts';
+import { compareAuthors, toSurnames } from '../../works/compare/surnames.ts';
 import { yearOfArxiv } from './arxiv-year.ts';
 import type { FoundWorks } from './found-works.ts';
 import type { Stages } from './stages.ts';

@@ -6,7 +6,7 @@ import type { PaperRecord } from '../../../graph/model/paper.ts';
 import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
 import { maxPdfBytes } from '../../read/pdf/pdf-paper.ts';
-import { combineInfluence } from '../../works/influence.ts';
+import { combineInfluence } from '../../works/paper/influence.ts';
 import { type IngestOptions, type IngestReport, storeFound } from '../ingest.ts';
 import { nothingOnline } from '../look-up.ts';
 import { fetchPdfs, type PdfFetching } from './fetch-pdfs.ts';

@@ -2,7 +2,7 @@
 
 import { authorNames, type Evidence, pdfSource, type SourceRecord } from '../../evidence.ts';
 import type { PdfPaper } from '../../read/pdf/pdf-paper.ts';
-import { compareAuthors, toSurnames } from '../../works/surnames.ts';
+import { compareAuthors, toSurnames } from '../../works/compare/surnames.ts';
 import type { ReadPdf } from './pdf-files.ts';
 import { sha256Of } from './pdf-reader.ts';
 import { hasTitle, identifiedAs, titleKey } from './same-paper.ts';

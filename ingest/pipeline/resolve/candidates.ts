@@ -3,7 +3,7 @@ import type { PaperType, PrintDetails } from '../../../graph/model/paper.ts';
 import { authorNames, type SourceRecord } from '../../evidence.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource, TitleQuery } from '../../sources/metadata-source.ts';
-import { type Comparable, toComparable } from '../../works/compare.ts';
+import { type Comparable, toComparable } from '../../works/compare/compare.ts';
 
 export interface Candidate {
   /** A record's key or a work's id, as the provider counts. */

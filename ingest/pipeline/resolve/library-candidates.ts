@@ -5,7 +5,7 @@ import type { Library } from '../../library/library.ts';
 import type { ToldRecords } from '../../library/lists/list-rows.ts';
 import type { LookUpKey } from '../../sources/look-up-key.ts';
 import type { MetadataSource, TitleQuery } from '../../sources/metadata-source.ts';
-import { toComparable } from '../../works/compare.ts';
+import { toComparable } from '../../works/compare/compare.ts';
 import type { Candidate, CandidateProvider } from './candidates.ts';
 
 /**

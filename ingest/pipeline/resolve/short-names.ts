@@ -1,7 +1,7 @@
 /** Short names under which works are known ("Raft", "FLP"), in the titles that lists give. */
 import { fold } from '../../../graph/model/folding.ts';
 import { isEmptyWord, singular } from '../../titles.ts';
-import type { Comparable } from '../../works/compare.ts';
+import type { Comparable } from '../../works/compare/compare.ts';
 
 /** Beginnings of the title that may be a short name, longest first, its parts in brackets, and what stands between commas. */
 export function namesIn(title: string): string[] {

@@ -1,9 +1,9 @@
 /** What speaks for and against a candidate for a list's line, in words. */
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
-import { toComparable } from '../../works/compare.ts';
-import { surnamesAgree, toSurnames } from '../../works/surnames.ts';
-import { titleSimilarity } from '../../works/title-similarity.ts';
+import { toComparable } from '../../works/compare/compare.ts';
+import { surnamesAgree, toSurnames } from '../../works/compare/surnames.ts';
+import { titleSimilarity } from '../../works/compare/title-similarity.ts';
 
 export interface Judged {
   /** Of the titles, in [0, 1]. */

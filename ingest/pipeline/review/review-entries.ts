@@ -10,7 +10,7 @@ import type { Library } from '../../library/library.ts';
 import type { ListHead } from '../../library/lists/list-rows.ts';
 import type { Stores } from '../../library/stores.ts';
 import type { PaperMention, ReadItem } from '../../read/entry/read-item.ts';
-import { similarityFloor } from '../../works/compare.ts';
+import { similarityFloor } from '../../works/compare/compare.ts';
 import { alikePapers } from '../explain/alike-papers.ts';
 import { judgeCandidate } from './candidate-reasons.ts';
 import { itemsOfStored } from './stored-items.ts';

@@ -5,7 +5,7 @@ import { fold } from '../../../graph/model/folding.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { authorNames, type SourceRecord } from '../../evidence.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
-import { CitationIndex } from '../../works/citation-index.ts';
+import { CitationIndex } from '../../works/lines/citation-index.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import type { MetadataSource } from '../metadata-source.ts';
 import { type BibliographyPaper, readBibliographyLine } from './bibliography-line.ts';

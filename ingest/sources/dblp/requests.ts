@@ -1,5 +1,5 @@
 /** Requests to DBLP's search for publications. */
-import { toSurname } from '../../works/surnames.ts';
+import { toSurname } from '../../works/compare/surnames.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { TitleQuery } from '../metadata-source.ts';
 

@@ -6,7 +6,7 @@ import type { SourceRecord } from '../../../ingest/evidence.ts';
 import { resolveLines } from '../../../ingest/pipeline/resolve-lines.ts';
 import { readReferenceLines } from '../../../ingest/read/text/reference-lines.ts';
 import { bibliographyOf } from '../../../ingest/sources/bibliography/bibliography-source.ts';
-import { compareAuthors, toSurnames } from '../../../ingest/works/surnames.ts';
+import { compareAuthors, toSurnames } from '../../../ingest/works/compare/surnames.ts';
 import { chanceOf } from '../../standin/seeded.ts';
 import { type Style, styles } from '../reading/styles.ts';
 import { plainTitle } from './plain-title.ts';

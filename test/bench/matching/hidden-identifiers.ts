@@ -14,7 +14,7 @@ import type { PaperMention } from '../../../ingest/read/entry/read-item.ts';
 import { linkIdentifiers } from '../../../ingest/read/links/link-identifiers.ts';
 import { readListText } from '../../../ingest/read/read-list-text.ts';
 import { type BibliographySource, bibliographyOf } from '../../../ingest/sources/bibliography/bibliography-source.ts';
-import { compareAuthors, toSurnames } from '../../../ingest/works/surnames.ts';
+import { compareAuthors, toSurnames } from '../../../ingest/works/compare/surnames.ts';
 import { plainTitle } from './plain-title.ts';
 import type { Outcome } from './score.ts';
 

@@ -2,8 +2,9 @@
  * Pairs two catalogues, each of which lists a work once, by the rules with which Stemma compares descriptions. A pair is
  * made when each is the other's best and no rival is about as good; then both are out of the way of the rest.
  */
-import { CandidateIndex } from '../../../ingest/works/candidate-index.ts';
-import type { Comparable } from '../../../ingest/works/compare.ts';
+
+import type { Comparable } from '../../../ingest/works/compare/compare.ts';
+import { CandidateIndex } from '../../../ingest/works/lines/candidate-index.ts';
 
 export interface Scored {
   readonly rule: string;

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { GraphStore } from '../../../../graph/store/graph-store.ts';
 import type { Evidence } from '../../../../ingest/evidence.ts';
 import { followLibrary } from '../../../../ingest/pipeline/follow-library.ts';
-import type { Decided } from '../../../../ingest/works/clusters.ts';
+import type { Decided } from '../../../../ingest/works/merge/clusters.ts';
 import { numberOf } from '../../../standin/seeded.ts';
 import { decisions, evidence } from '../../../support/evidence-arbitrary.ts';
 import { collect, storedPaper } from '../../../support/store-fixtures.ts';

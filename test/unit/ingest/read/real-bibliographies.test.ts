@@ -4,7 +4,7 @@ import { decodeText } from '../../../../ingest/read/entry/decode-text.ts';
 import type { PaperMention, ReadItem, ReadListResult } from '../../../../ingest/read/entry/read-item.ts';
 import { readListText } from '../../../../ingest/read/read-list-text.ts';
 import { normalizeTitle } from '../../../../ingest/titles.ts';
-import { toSurnames } from '../../../../ingest/works/surnames.ts';
+import { toSurnames } from '../../../../ingest/works/compare/surnames.ts';
 import { describeCorpus } from '../../../support/corpus.ts';
 
 /**

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { chooseByTitle, type TitledWork } from '../../../../ingest/works/choose-title.ts';
-import { toComparable } from '../../../../ingest/works/compare.ts';
+import { toComparable } from '../../../../ingest/works/compare/compare.ts';
+import { chooseByTitle, type TitledWork } from '../../../../ingest/works/lines/choose-title.ts';
 
 const work = (id: string, title: string, authors: string[] = [], year: number | null = null, isFull = true) => ({
   id,

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareDescriptions, type Description, mayBeOneWork, toComparable } from '../../../../ingest/works/compare.ts';
+import {
+  compareDescriptions,
+  type Description,
+  mayBeOneWork,
+  toComparable,
+} from '../../../../ingest/works/compare/compare.ts';
 
 function work(title: string, authors: string[] = [], year: number | null = null): Description {
   return { title, authors, year };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Influence } from '../../../../graph/model/citation.ts';
-import { combineInfluence } from '../../../../ingest/works/influence.ts';
+import { combineInfluence } from '../../../../ingest/works/paper/influence.ts';
 
 const from = (record: string, influence?: Influence) => ({ record, ...(influence === undefined ? {} : { influence }) });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SourceRecord } from '../../../../ingest/evidence.ts';
-import { combineNotes, combinePrint } from '../../../../ingest/works/notes.ts';
+import { combineNotes, combinePrint } from '../../../../ingest/works/paper/notes.ts';
 import { paperRecord } from '../../../support/store-fixtures.ts';
 
 const record = (key: string, fields: Partial<SourceRecord>) => paperRecord(key, '', fields);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { toComparable } from '../../../../ingest/works/compare.ts';
-import { haveDifferentNumerals, titleNumerals } from '../../../../ingest/works/numerals.ts';
+import { toComparable } from '../../../../ingest/works/compare/compare.ts';
+import { haveDifferentNumerals, titleNumerals } from '../../../../ingest/works/compare/numerals.ts';
 
 describe('numerals of a title', () => {
   it.each([

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { distance } from 'fastest-levenshtein';
 import { describe, expect, it } from 'vitest';
-import { findTitle, isNamed, toPrintedCitation } from '../../../../ingest/works/printed-citation.ts';
+import { findTitle, isNamed, toPrintedCitation } from '../../../../ingest/works/lines/printed-citation.ts';
 
 function found(text: string, title: string): string | null {
   const citation = toPrintedCitation(text);

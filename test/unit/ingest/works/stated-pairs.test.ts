@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { clusterForms } from '../../../../ingest/works/clusters.ts';
-import { toForms } from '../../../../ingest/works/forms.ts';
+import { toForms } from '../../../../ingest/works/forms/forms.ts';
+import { clusterForms } from '../../../../ingest/works/merge/clusters.ts';
 import { record } from '../../../support/evidence.ts';
 
 const version = (key, doi, more = {}) => record(key, { title: `Title ${doi}`, identifiers: { doi }, ...more });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compareAuthors, surnamesAgree, toSurname, toSurnames } from '../../../../ingest/works/surnames.ts';
+import { compareAuthors, surnamesAgree, toSurname, toSurnames } from '../../../../ingest/works/compare/surnames.ts';
 
 describe('toSurname', () => {
   it.each([

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { normalizeTitle } from '../../../../ingest/titles.ts';
-import { CandidateIndex, toIndexedTitle } from '../../../../ingest/works/candidate-index.ts';
-import { type Comparable, toComparable } from '../../../../ingest/works/compare.ts';
-import { isNamedIn } from '../../../../ingest/works/title-in-string.ts';
-import { compareTitles } from '../../../../ingest/works/title-only.ts';
+import { type Comparable, toComparable } from '../../../../ingest/works/compare/compare.ts';
+import { CandidateIndex, toIndexedTitle } from '../../../../ingest/works/lines/candidate-index.ts';
+import { compareTitles } from '../../../../ingest/works/lines/title-only.ts';
+import { isNamedIn } from '../../../../ingest/works/pairs/title-in-string.ts';
 
 const line = (title: string, authors: string[] = [], year: number | null = null) =>
   toComparable({ title, authors, year });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { areSameVenue, toVenue } from '../../../../ingest/works/venues.ts';
+import { areSameVenue, toVenue } from '../../../../ingest/works/compare/venues.ts';
 
 const same = (a: string, b: string) => areSameVenue(toVenue(a), toVenue(b));
 

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { importSnapshot } from '../../../../../ingest/pipeline/import/import-snapshot.ts';
 import { ingest } from '../../../../../ingest/pipeline/ingest.ts';
-import { isOtherWork, toDescribed } from '../../../../../ingest/works/borrowed-identifiers.ts';
+import { isOtherWork, toDescribed } from '../../../../../ingest/works/merge/borrowed-identifiers.ts';
 import { smallBibliography } from '../../../../support/small-bibliography.ts';
 import { temporaryStores } from '../../../../support/temporary-store.ts';
 import { mockHosts, study } from '../online/mock-hosts.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCitation } from '../../../../../ingest/read/citation/read-citation.ts';
 import { normalizeTitle } from '../../../../../ingest/titles.ts';
-import { toSurnames } from '../../../../../ingest/works/surnames.ts';
+import { toSurnames } from '../../../../../ingest/works/compare/surnames.ts';
 import { describeCorpus } from '../../../../support/corpus.ts';
 
 describe('a printed reference', () => {
