@@ -1,5 +1,6 @@
 /** Opens the networked sources that environment and options choose, and reports what they could not answer. */
 import { StemmaError } from '../graph/index.ts';
+import { counted } from '../graph/model/phrasing.ts';
 import { type OpenSources, openSources, type PartsMissing, type Zotero, ZoteroApi } from '../ingest/index.ts';
 import type { Config } from './config.ts';
 import { packageVersion } from './package-version.ts';
@@ -76,13 +77,13 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
     const [first] = open.sources.flatMap((source) => source.problems?.() ?? []);
     if (first?.detail.includes('the proxy') === true) lines.push(`  ${first.detail}`);
   }
-  if (parts.notAsked > 0) lines.push(`Offline: ${count(parts.notAsked, 'request')} not sent to any source.`);
+  if (parts.notAsked > 0) lines.push(`Offline: ${counted(parts.notAsked, 'request')} not sent to any source.`);
   for (const source of new Set(parts.missing.map((problem) => problem.source))) {
     const problems = parts.missing.filter((problem) => problem.source === source);
     const subjects = problems.reduce((sum, problem) => sum + problem.subjects.length, 0);
     const reasons = [...new Set(problems.map(({ detail }) => detail.replace(`${source}: `, '')))];
     lines.push(
-      `Missing from ${source}: ${count(subjects, 'identifier or title', 'identifiers or titles')} (${reasons[0]}).`,
+      `Missing from ${source}: ${counted(subjects, 'identifier or title', 'identifiers or titles')} (${reasons[0]}).`,
     );
   }
   for (const { name, title, keyHelp } of open.registrations) {
@@ -93,10 +94,10 @@ export function describeOnline(parts: PartsMissing, { open }: Online): string[] 
       );
     const deleted = parts.drops[name]?.deleted ?? 0;
     if (deleted > 0)
-      lines.push(`${title} no longer has ${count(deleted, 'work')} that references or lines name by its id.`);
+      lines.push(`${title} no longer has ${counted(deleted, 'work')} that references or lines name by its id.`);
     const passedOver = parts.drops[name]?.['passed-over'] ?? 0;
     if (passedOver > 0)
-      lines.push(`${title} did not return ${count(passedOver, 'rarely cited work')}; most such ids were deleted.`);
+      lines.push(`${title} did not return ${counted(passedOver, 'rarely cited work')}; most such ids were deleted.`);
     const help = keyHelp === null || !open.withoutKey.has(name) ? undefined : keylessLimit(name, parts);
     if (help !== undefined)
       lines.push(`Without a key, ${title} ${help}. With one in STEMMA_${name.toUpperCase()}_KEY: ${keyHelp}.`);
@@ -130,8 +131,4 @@ function wholeNumber(option: string, text: string, most: number): number {
   const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
   if (value <= most) return value;
   throw new StemmaError('wrong-use', `${option} ${text}: expected a whole number from 0 to ${most}.`);
-}
-
-function count(number: number, one: string, many = `${one}s`): string {
-  return `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
 }

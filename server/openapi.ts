@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { Config } from '../app/config.ts';
 import { whenAbsent } from '../graph/catalog/from-text.ts';
+import { capitalized } from '../graph/model/phrasing.ts';
 import { problemKinds } from './http/problem.ts';
 import type { AnyRoute, ApiDescription } from './http/route.ts';
 import { type Exposure, isForWatchers, isReadingClosed } from './http/safety.ts';
@@ -67,7 +68,7 @@ function operationId({ method, path }: AnyRoute): string {
     .replace(/[{}]/g, '')
     .split(/\W+/)
     .filter((word) => word !== '' && word !== 'api');
-  return [method, ...words.map((word) => word[0]!.toUpperCase() + word.slice(1))].join('');
+  return [method, ...words.map(capitalized)].join('');
 }
 
 function parameters(schema: z.ZodObject | undefined, place: 'path' | 'query'): JsonObject[] {

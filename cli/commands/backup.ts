@@ -4,9 +4,9 @@ import { printable } from '../../app/printable.ts';
 import { type RestoredWorkspace, restoreHome } from '../../app/restore.ts';
 import { configureHome, type Overrides, warn } from '../../app/session.ts';
 import { defaultWorkspace } from '../../app/workspaces.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import type { LibraryCounts } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { counted } from '../text/report.ts';
 
 export async function backupCommand(file: string, overrides: Overrides): Promise<void> {
   const { saved, missing } = await backUpHome(configureHome(overrides), file);

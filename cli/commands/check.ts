@@ -5,13 +5,13 @@ import { describeOnline, type OnlineOptions, openOnline } from '../../app/online
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { StemmaError } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import { acceptFindings, type FindingKind, findingKinds, writeWhole } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { withProgress } from '../run/ingesting.ts';
 import { checkAsMarkdown } from '../text/check-markdown.ts';
 import { checkAsSarif } from '../text/check-sarif.ts';
 import { checkInWords, uncheckedInWords } from '../text/check-text.ts';
-import { counted } from '../text/report.ts';
 
 export interface CheckCommandOptions extends Overrides, Pick<OnlineOptions, 'offline' | 'refresh' | 'sources'> {
   readonly only?: readonly string[];

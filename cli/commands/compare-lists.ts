@@ -4,9 +4,9 @@ import { access } from 'node:fs/promises';
 import { configure, libraryIfThere } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { type ComparedLists, describePaper, type Engine, type GivenList, type Paper } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import { type FoundPaper, openLocalFile, readListFile, resolveLines, withPdfsRead } from '../../ingest/index.ts';
 import { type AskingOptions, printAnswer } from '../run/asking.ts';
-import { counted } from '../text/report.ts';
 
 const mostShown = 30;
 
@@ -55,7 +55,7 @@ function toAnswer(
 export function comparedInWords(answer: ComparedLists): string {
   const { first, second, shared, onlyFirst, onlySecond, neither, neitherTotal } = answer;
   const open = [first, second].flatMap(({ title, open: lines }) =>
-    lines === 0 ? [] : [`${lines} ${lines === 1 ? 'line' : 'lines'} of ${title} could not be found and may name more.`],
+    lines === 0 ? [] : [`${counted(lines, 'line')} of ${title} could not be found and may name more.`],
   );
   const part = (title: string, lines: readonly string[], total: number) => {
     const more = total > mostShown ? [`  and ${total - mostShown} more (--json has all)`] : [];

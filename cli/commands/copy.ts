@@ -11,9 +11,9 @@ import {
   readBundledSystems,
 } from '../../app/session.ts';
 import { openStore, StemmaError, writeImportFiles } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import { followIfThere, type Stores } from '../../ingest/index.ts';
 import { showProgress } from '../text/progress.ts';
-import { counted } from '../text/report.ts';
 
 /** What the library cannot restore, such as the graph of another library, is deleted only with `replace`. */
 export async function copyCommand(

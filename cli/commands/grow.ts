@@ -13,6 +13,7 @@ import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { selectedPapers } from '../../graph/export/export-selection.ts';
 import { namedPaper } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import {
   fetchPaperPdfs,
   hasDemo,
@@ -25,7 +26,7 @@ import { withEngine } from '../run/asking.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { withProgress } from '../run/ingesting.ts';
 import { describeExpansion, describeTitles, describeUpdate } from '../text/growth-text.ts';
-import { counted, describeReport } from '../text/report.ts';
+import { describeReport } from '../text/report.ts';
 
 interface Options extends Overrides, Pick<GrowOptions, 'sources' | 'refresh'> {
   readonly json?: boolean;

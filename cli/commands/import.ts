@@ -3,6 +3,8 @@ import { basename, extname } from 'node:path';
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { fold, StemmaError } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import {
   type ImportProgress,
   type ImportReport,
@@ -10,7 +12,6 @@ import {
   importSnapshot,
   type Stores,
 } from '../../ingest/index.ts';
-import { counted } from '../text/report.ts';
 
 export interface ImportCommandOptions extends Overrides {
   readonly name?: string;
@@ -42,7 +43,7 @@ export async function importCommand(files: readonly string[], options: ImportCom
       return;
     }
     const { papers, stubs, citations, loops, repeats, repeatedPapers, outside, untitled = 0 } = report;
-    const size = `${counted(papers, 'paper')} (${stubs.toLocaleString('en')} only named by citations), ${counted(citations, 'citation')}`;
+    const size = `${counted(papers, 'paper')} (${printNumber(stubs)} only named by citations), ${counted(citations, 'citation')}`;
     const again =
       repeatedPapers === 0
         ? ''

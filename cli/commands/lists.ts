@@ -3,9 +3,9 @@
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
 import { type ListSummary, StemmaError, summarizeList } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import { foundInWords } from '../../graph/model/reading-list.ts';
 import { followIfThere, ingest, type Library, prune, type Stores } from '../../ingest/index.ts';
-import { counted } from '../text/report.ts';
 
 export interface ListsCommandOptions extends Overrides {
   readonly prune?: boolean;

@@ -2,9 +2,10 @@
 
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { counted } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import { type PruneReport, prune } from '../../ingest/index.ts';
 import { confirmed } from '../run/confirm.ts';
-import { counted } from '../text/report.ts';
 
 export interface PruneCommandOptions extends Overrides {
   readonly yes?: boolean;
@@ -36,11 +37,7 @@ function describePlan({ papers, citations, records, kept, examples }: PruneRepor
   const stays = `${counted(kept.papers, 'paper')} with ${counted(kept.citations, 'citation')} stay`;
   if (papers + records === 0) return `Every paper belongs to a list or a collection; ${stays}.\n`;
   const shown = examples.map(({ id, title, year }) => `  ${id}  ${title}${year === null ? '' : ` (${year})`}`);
-  const more = papers > examples.length ? [`  and ${number(papers - examples.length)} more`] : [];
+  const more = papers > examples.length ? [`  and ${printNumber(papers - examples.length)} more`] : [];
   const told = `No list or collection leads to ${counted(papers, 'paper')} (${counted(records, 'record')}, ${counted(citations, 'citation')}):`;
   return `${[told, ...shown, ...more, `${stays}.`].join('\n')}\n`;
-}
-
-function number(value: number): string {
-  return value.toLocaleString('en');
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { standardInputList } from '../../app/ingest-plan.ts';
 import { printable } from '../../app/printable.ts';
 import { isStemmaError } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import {
   type ListText,
   type PdfFile,
@@ -60,7 +61,7 @@ function showEntry(file: string, entry: PreviewEntry, { json }: ReadOptions): vo
 function showList(file: string, list: ListText, options: ReadOptions): void {
   const { entries, warnings, format: found } = previewList(list);
   for (const entry of entries) showEntry(file, entry, options);
-  const summary = `${file}: ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}, read as ${found}.`;
+  const summary = `${file}: ${counted(entries.length, 'entry', 'entries')}, read as ${found}.`;
   process.stderr.write(`${printable([...warnings, summary].join('\n'))}\n`);
 }
 

@@ -5,6 +5,8 @@ import { describeOnline, type OnlineOptions, openOnline } from '../../app/online
 import { printable } from '../../app/printable.ts';
 import { configure, hasLibrary, libraryIfThere, type Overrides } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import {
   openBibliography,
   openLocalFile,
@@ -78,5 +80,5 @@ function describeLine(
 function summary(lines: readonly ResolvedLine[]): string {
   const count = (status: ResolvedLine['status']) => lines.filter((line) => line.status === status).length;
   const open = [`${count('ambiguous')} ambiguous`, `${count('unresolved')} unresolved`].join(', ');
-  return `${count('matched')} of ${lines.length} ${lines.length === 1 ? 'line' : 'lines'} found; ${open}.`;
+  return `${printNumber(count('matched'))} of ${counted(lines.length, 'line')} found; ${open}.`;
 }

@@ -4,6 +4,7 @@ import { type OnlineOptions, openOnline } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
 import { closeStores, configure, type Overrides, openStores, warn } from '../../app/session.ts';
 import { parseIdentifier, type ReadingList, shorten } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import {
   type DecisionsAt,
   decisionsToEdit,
@@ -20,7 +21,6 @@ import { keyInput, lineInput } from '../review/input.ts';
 import { openLink } from '../review/open-link.ts';
 import { type ReviewOutcome, review } from '../review/session.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { counted } from '../text/report.ts';
 
 export interface ReviewCommandOptions extends Overrides, Pick<OnlineOptions, 'offline'> {
   readonly all?: boolean;

@@ -1,5 +1,6 @@
 /** `stemma stats`: how much the graph holds, and from whom. */
 import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../../app/session.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 
 export async function statsCommand(options: Overrides & { readonly json?: boolean }): Promise<void> {
   const config = configure(options);
@@ -13,11 +14,14 @@ export async function statsCommand(options: Overrides & { readonly json?: boolea
     const rows: [string, string][] = [
       [
         'papers',
-        `${number(stats.papers)} (${number(stats.full)} with a record, ${number(stats.stubs)} known from citations)`,
+        `${printNumber(stats.papers)} (${printNumber(stats.full)} with a record, ${printNumber(stats.stubs)} known from citations)`,
       ],
-      ['citations', number(stats.citations)],
-      ...Object.entries(stats.sources).map(([name, citations]): [string, string] => [`  ${name}`, number(citations)]),
-      ['lists', number(stats.lists)],
+      ['citations', printNumber(stats.citations)],
+      ...Object.entries(stats.sources).map(([name, citations]): [string, string] => [
+        `  ${name}`,
+        printNumber(citations),
+      ]),
+      ['lists', printNumber(stats.lists)],
       ['store', stats.store],
       ['version', String(stats.version)],
     ];
@@ -25,8 +29,4 @@ export async function statsCommand(options: Overrides & { readonly json?: boolea
   } finally {
     await engine.close();
   }
-}
-
-function number(value: number): string {
-  return value.toLocaleString('en');
 }

@@ -1,7 +1,7 @@
 /** `stemma export --append`: adds the papers that a BibTeX file lacks. */
-import { someOf } from '../../graph/export/bibtex-report.ts';
 import { exportPapers } from '../../graph/export/export-papers.ts';
 import type { Engine, StoredPaper } from '../../graph/index.ts';
+import { someOf } from '../../graph/model/phrasing.ts';
 import { TakenKeys } from '../../graph/names/citation-keys.ts';
 import { openBibtexFile } from '../../ingest/index.ts';
 

@@ -3,8 +3,9 @@ import type { Config } from '../../app/config.ts';
 import { zoteroOf } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
 import type { StoredPaper } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import { addLacking, planSending } from '../../ingest/index.ts';
-import { counted } from '../text/paper-lines.ts';
 import { confirmed } from './confirm.ts';
 import { exitCodes } from './exit-codes.ts';
 
@@ -14,7 +15,7 @@ export async function sendToZotero(config: Config, papers: readonly StoredPaper[
   const zotero = zoteroOf(config);
   const plan = await planSending(zotero, papers);
   const { lacking, owned, untitled, target } = plan;
-  if (owned > 0) say(`Zotero has ${owned} of ${counted(papers.length, 'paper')} already.`);
+  if (owned > 0) say(`Zotero has ${printNumber(owned)} of ${counted(papers.length, 'paper')} already.`);
   if (untitled > 0) say(`Left out for lack of a title: ${untitled}. stemma fetch-titles fetches titles.`);
   if (lacking.length === 0) return void say('Nothing to add.');
   say(`Adding ${counted(lacking.length, 'paper')} to ${target}, which is selected in Zotero.`);

@@ -21,6 +21,7 @@ import { haveShortNames, opensWithThemes, starsTell } from '../../graph/layout/p
 import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
 import { marksOf } from '../../graph/model/paper-label.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import { modelNote, summaryInList, summaryInWords } from '../../graph/model/summary.ts';
 import { comparisonInWords } from './answers/compare.ts';
 import { mostCitedInWords } from './answers/most-cited.ts';
@@ -39,7 +40,7 @@ import {
   notFetchedNote,
   thinTopicNotes,
 } from './completeness-note.ts';
-import { aligned, counted, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
+import { aligned, inColumns, type PaperList, usualPapers } from './paper-lines.ts';
 import { drawThemes } from './themes-text.ts';
 import { drawOutline, drawTree } from './tree-text.ts';
 

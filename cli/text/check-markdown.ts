@@ -2,9 +2,9 @@
 
 import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
 import { printable } from '../../app/printable.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import type { ListFinding } from '../../ingest/index.ts';
 import { resultInWords, summaryInWords, uncheckedInWords } from './check-text.ts';
-import { counted } from './report.ts';
 
 /** GitHub takes comments of 65,536 characters. */
 const mostFindings = 40;

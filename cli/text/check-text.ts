@@ -1,7 +1,7 @@
 /** What `stemma check` found: where and about what, in the form that editors and terminals make links of, and below it why. */
 import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
 import { groupBy } from '../../graph/model/group-by.ts';
-import { counted } from './report.ts';
+import { counted, plural, someOf } from '../../graph/model/phrasing.ts';
 
 const shownUnchecked = 5;
 const shownLines = 20;
@@ -22,9 +22,8 @@ export function summaryInWords({ summary, uncheckedEntries }: CheckedFile): stri
   const { confirmed, differing, notFound, notChecked } = summary;
   const total = confirmed + differing + notFound + notChecked;
   const reasons = [...groupBy(uncheckedEntries, ({ why }) => why)].map(([why, entries]) => {
-    const more = entries.length > shownLines ? ` and ${entries.length - shownLines} more` : '';
-    const lines = entries.slice(0, shownLines).map(({ line }) => line);
-    return `Not checked (${why}): ${entries.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}${more}.`;
+    const lines = entries.map(({ line }) => line);
+    return `Not checked (${why}): ${plural(lines.length, 'line')} ${someOf(lines, shownLines)}.`;
   });
   const counts = `${confirmed} confirmed, ${differing} differing, ${notFound} not found, ${notChecked} not checked`;
   return total === 0 ? [] : [...reasons, `${counted(total, 'entry', 'entries')}: ${counts}.`];

@@ -10,6 +10,8 @@ import {
   referencesHere,
 } from '../../graph/model/coverage.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
+import { counted } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import { adviceToFetch, thinNotice, topicWordsOf } from '../../graph/model/topic.ts';
 
 export type AnyAnswer = Answer | QuestionAnswers[QuestionName];
@@ -40,12 +42,12 @@ function referencesNote(answer: object): string | null {
   if (!('completeness' in answer)) return null;
   const { papersWithReferences, papers } = answer.completeness as Completeness;
   if (papersWithReferences >= papers) return null;
-  return `References are known of ${papersWithReferences} of ${papers} ${papers === 1 ? 'paper' : 'papers'} here, so there may be more.`;
+  return `References are known of ${printNumber(papersWithReferences)} of ${counted(papers, 'paper')} here, so there may be more.`;
 }
 
 export function largeTopicNote({ text, papers, total }: Subject): string | null {
   if (total === undefined) return null;
-  return `${total.toLocaleString('en')} papers are about ${text}; the ${papers.length.toLocaleString('en')} most cited stand for it here.`;
+  return `${printNumber(total)} papers are about ${text}; the ${printNumber(papers.length)} most cited stand for it here.`;
 }
 
 /** The papers asked about, if the question goes this way. */

@@ -2,6 +2,7 @@
 import { describePaper } from '../../graph/index.ts';
 import { citersHere, expansionInWords, updateInWords } from '../../graph/model/coverage.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import type { ExpandReport, TitlesReport, UpdateReport } from '../../ingest/index.ts';
 
 export function describeExpansion({ expanded, graphBehind }: ExpandReport): string {
@@ -13,7 +14,7 @@ export function describeExpansion({ expanded, graphBehind }: ExpandReport): stri
 
 export function describeTitles({ titles: { asked, found } }: TitlesReport): string {
   if (asked === 0) return 'No work lacks its record.';
-  return `Found the records of ${found.toLocaleString('en')} of ${asked.toLocaleString('en')} cited works.`;
+  return `Found the records of ${printNumber(found)} of ${printNumber(asked)} cited works.`;
 }
 
 export function describeUpdate(report: UpdateReport): string {

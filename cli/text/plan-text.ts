@@ -1,7 +1,8 @@
 /** A plan of requests as text for a person. */
 
+import { counted } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import { type Budgets, type OnlinePlan, type PlannedStage, registrations } from '../../ingest/index.ts';
-import { counted } from './report.ts';
 
 const stages: Readonly<Record<PlannedStage['stage'], string>> = {
   'look-up': 'Looking up identifiers',
@@ -16,14 +17,14 @@ export function describePlan(plan: OnlinePlan, budgets: Budgets, now: number): s
     lines.push(`${stages[stage]}${isCounted ? '' : ' (estimated: it depends on the answers)'}`);
     if (requests.length === 0) lines.push('  nothing');
     for (const { source, requests: count, credits, seconds } of requests) {
-      const price = credits === 0 ? 'free' : `${credits.toLocaleString('en')} credits`;
+      const price = credits === 0 ? 'free' : `${printNumber(credits)} credits`;
       lines.push(
         `  ${source.padEnd(14)}${String(count).padStart(6)} requests  ${price.padEnd(14)} ${duration(seconds)}`,
       );
     }
   }
   const all = plan.stages.flatMap(({ requests }) => requests);
-  const total = (what: 'requests' | 'credits') => all.reduce((sum, each) => sum + each[what], 0).toLocaleString('en');
+  const total = (what: 'requests' | 'credits') => printNumber(all.reduce((sum, each) => sum + each[what], 0));
   lines.push(`In all: about ${total('requests')} requests and ${total('credits')} credits.`);
   for (const { name } of registrations) {
     const budget = budgets.get(name, now);

@@ -1,6 +1,7 @@
 /** Progress on standard error: bars on a terminal, a line a stage elsewhere, JSON lines when a program reads along. */
 
 import { printable } from '../../app/printable.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import type { IngestEvent, IngestStage, OnIngestEvent } from '../../ingest/index.ts';
 
 export interface ProgressView {
@@ -46,7 +47,7 @@ function plainLines(): ProgressView {
 
 /** " 500 of 2,500", while a large merge is under way. */
 function countOf({ stage, done, total }: Extract<IngestEvent, { type: 'stage' }>): string {
-  return stage === 'merge' && total > 1 ? ` ${done.toLocaleString('en')} of ${total.toLocaleString('en')}` : '';
+  return stage === 'merge' && total > 1 ? ` ${printNumber(done)} of ${printNumber(total)}` : '';
 }
 
 /** "  12/s, 1 min 5 s left"; nothing while it is not known or no longer matters. */

@@ -1,9 +1,10 @@
 /** Describes the result of an ingest in a few lines. */
 
 import { printable } from '../../app/printable.ts';
-import { someOf } from '../../graph/export/bibtex-report.ts';
 import { shorten } from '../../graph/index.ts';
 import { byExport, type ListGroup } from '../../graph/model/export-files.ts';
+import { counted, someOf } from '../../graph/model/phrasing.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import { foundInWords } from '../../graph/model/reading-list.ts';
 import { quoted } from '../../graph/model/topic.ts';
 import type { IngestReport } from '../../ingest/index.ts';
@@ -36,7 +37,7 @@ function describeTopic({ topic, hits, reviews, cited, recent }: NonNullable<Inge
 }
 
 function describeGraph({ papers, full, citations, changed, graphBehind }: IngestReport): string {
-  const size = `${counted(papers, 'paper')} (${full.toLocaleString('en')} with their own record), ${counted(citations, 'citation')}`;
+  const size = `${counted(papers, 'paper')} (${printNumber(full)} with their own record), ${counted(citations, 'citation')}`;
   if (graphBehind !== null) return `The library has it; the graph follows later: ${graphBehind}`;
   const isSame = changed.papers === 0 && changed.citations === 0 && changed.removedPapers === 0;
   return isSame ? `The graph has not changed: ${size}.` : `The graph now has ${size}.`;
@@ -122,9 +123,4 @@ export function describeRule(rule: string): string {
   const notAsked = /^not-asked: (.*)$/.exec(rule)?.[1];
   if (notAsked !== undefined) return `no title was read in this ${notAsked}`;
   return reasons[rule] ?? `rule ${rule}`;
-}
-
-/** "1 entry", "1,234 entries". */
-export function counted(number: number, one: string, several = `${one}s`): string {
-  return `${number.toLocaleString('en')} ${number === 1 ? one : several}`;
 }

@@ -1,5 +1,6 @@
 /** Explains in text why records, strings and lines are one work. */
 import { shorten } from '../../graph/index.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import type { FieldOrigin, Member, WhyMerged } from '../../ingest/index.ts';
 
 /** Printed forms that a terminal shows; `--json` has all. */
@@ -12,12 +13,12 @@ export function describeWhyMerged(why: WhyMerged): string {
   const printed = members.filter(({ kind }) => kind === 'printed');
   const strings = printed.reduce((sum, member) => sum + member.strings, 0);
   const counts = [
-    count(records.length, 'record'),
-    `${count(strings, 'reference string')} in ${count(printed.length, 'form')}`,
+    counted(records.length, 'record'),
+    `${counted(strings, 'reference string')} in ${counted(printed.length, 'form')}`,
   ];
   return `${[
     `${title}`,
-    `${id}  (${status}; ${counts.join(', ')}, ${count(why.lines.length, 'list line')})`,
+    `${id}  (${status}; ${counts.join(', ')}, ${counted(why.lines.length, 'list line')})`,
     ...section('One work because', membersText(why)),
     ...section('List lines', why.lines.flatMap(lineText)),
     ...section('Where each value comes from', why.fields.flatMap(fieldText)),
@@ -39,7 +40,7 @@ function membersText({ members, notShown }: WhyMerged): string[] {
   const hidden = Math.max(0, printed.length - formsShown) + notShown.forms;
   // Members stand after what they agree with, so that the chain reads downwards.
   const kept = new Set([...records, ...printed.slice(0, formsShown)]);
-  const more = hidden === 0 ? [] : [`and ${count(hidden, 'more printed form')} (--json shows more)`];
+  const more = hidden === 0 ? [] : [`and ${counted(hidden, 'more printed form')} (--json shows more)`];
   const cut = notShown.strings ? ['only the first strings were read; there are more'] : [];
   return [...members.filter((member) => kept.has(member)).flatMap(memberText), ...more, ...cut];
 }
@@ -48,14 +49,14 @@ function memberText(member: Member): string[] {
   const { kind, id, paperId, title, authors, year, strings, sources, joinedBy } = member;
   const who = authors.length === 0 ? 'no authors' : shorten(authors.join(', '), 40);
   const what =
-    kind === 'record' ? `record ${id}` : `printed by ${count(strings, 'string')} (${sources.join(', ')}), ${id}`;
+    kind === 'record' ? `record ${id}` : `printed by ${counted(strings, 'string')} (${sources.join(', ')}), ${id}`;
   const lines = [what, `  "${shorten(title, lineLength)}" ${who}, ${year ?? 'no year'}`, `  id ${paperId}`];
   if (joinedBy === null) return [...lines, '  stands for the work'];
   const { rule, because, similarity, authorShare, yearGap } = joinedBy;
   const facts = [
     `titles ${similarity.toFixed(2)} alike`,
     authorShare === null ? 'authors unknown on a side' : `${Math.round(authorShare * 100)} % of authors agree`,
-    yearGap === null ? 'a year unknown' : yearGap === 0 ? 'same year' : `${count(yearGap, 'year')} apart`,
+    yearGap === null ? 'a year unknown' : yearGap === 0 ? 'same year' : `${counted(yearGap, 'year')} apart`,
   ];
   return [...lines, `  joined to ${joinedBy.with} by ${rule}: ${because}`, `  (${facts.join(', ')})`];
 }
@@ -89,8 +90,4 @@ function nearText({ id, title, authors, year, similarity, because }: WhyMerged['
   const who = authors.length === 0 ? 'no authors' : shorten(authors.join(', '), 40);
   const alike = similarity === 0 ? '' : ` (titles ${similarity.toFixed(2)} alike)`;
   return [`${id}  "${shorten(title, 72)}" ${who}, ${year ?? 'no year'}`, `  ${because}${alike}`];
-}
-
-function count(number: number, noun: string): string {
-  return `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 }

@@ -1,9 +1,10 @@
 /** What a writer has to know about an exported BibTeX file. */
 import { groupBy } from '../model/group-by.ts';
+import { counted, someOf } from '../model/phrasing.ts';
 import { toAscii } from '../names/citation-keys.ts';
 import { beyondPdflatex, toLatex } from './latex.ts';
 
-const maxNamed = 8;
+export const maxNamed = 8;
 /** Lines of fields that styles print. */
 const printed = /^ {2}(?!abstract|annot|keywords|url|doi)\w+ = .*/gm;
 const unprintable = 'with characters that pdflatex cannot print (use XeLaTeX, LuaLaTeX or --transliterate)';
@@ -14,7 +15,10 @@ export function bibtexWarnings(text: string): string[] {
   const faults = entries.flatMap((entry) => faultsOf(entry).map((fault) => ({ fault, key: entry.split(',', 1)[0]! })));
   return [...groupBy(faults, ({ fault }) => fault)].map(
     ([fault, all]) =>
-      `${all.length} ${all.length === 1 ? 'entry' : 'entries'} ${fault}: ${someOf(all.map(({ key }) => key))}`,
+      `${counted(all.length, 'entry', 'entries')} ${fault}: ${someOf(
+        all.map(({ key }) => key),
+        maxNamed,
+      )}`,
   );
 }
 
@@ -22,11 +26,6 @@ function faultsOf(entry: string): string[] {
   const missing = /^% Missing: (.*)/m.exec(entry)?.[1]?.split(', ') ?? [];
   const isUnprintable = entry.match(printed)?.some((line) => line.search(beyondPdflatex) >= 0);
   return [...missing.map((field) => `without ${field}`), ...(isUnprintable ? [unprintable] : [])];
-}
-
-export function someOf(names: readonly (string | number)[]): string {
-  const more = names.length - maxNamed;
-  return names.slice(0, maxNamed).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }
 
 /** Writes in Latin letters what pdflatex cannot print. */

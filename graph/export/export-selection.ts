@@ -16,7 +16,8 @@ import {
   type StoredPaper,
   understandText,
 } from '../index.ts';
-import { someOf } from './bibtex-report.ts';
+import { someOf } from '../model/phrasing.ts';
+import { maxNamed } from './bibtex-report.ts';
 import { allEntries, entriesOf } from './entries.ts';
 import { type ExportFormat, referenceFormats } from './export-formats.ts';
 import { completedText, idsIn, type Listed, listedEntries } from './export-list.ts';
@@ -131,7 +132,7 @@ function warnOfOpenLines(items: ListAnswer['items'], { warn }: SelectOptions): v
   const open = items.filter(({ status }) => status === 'unresolved' || status === 'ambiguous').map(({ line }) => line);
   if (open.length > 0)
     warn?.(
-      `Left out because no paper is matched: ${open.length === 1 ? 'line' : 'lines'} ${someOf(open)} of the list.`,
+      `Left out because no paper is matched: ${open.length === 1 ? 'line' : 'lines'} ${someOf(open, maxNamed)} of the list.`,
     );
 }
 

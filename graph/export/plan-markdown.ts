@@ -3,6 +3,7 @@
 import { createRequire } from 'node:module';
 import type { List, ListItem, Paragraph, PhrasingContent, Root, RootContent } from 'mdast';
 import { describePaper, type Plan } from '../index.ts';
+import { counted, plural } from '../model/phrasing.ts';
 import { thinNotice } from '../model/topic.ts';
 import { type PlanRow, planRows, totalHours, weekAndHours } from './plan-rows.ts';
 
@@ -22,7 +23,7 @@ export function planMarkdown(plan: Plan): string {
   const children: RootContent[] = [
     { type: 'heading', depth: 1, children: [text(`${goal.text}: a reading plan`)] },
     ...thinNotice(goal).map(paragraph),
-    paragraph(`About ${hours} ${unitOf(hours)}${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`),
+    paragraph(`About ${counted(hours, 'hour')}${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`),
   ];
   for (const stage of stages) {
     children.push({ type: 'heading', depth: 2, children: [text(stage.title)] });
@@ -38,7 +39,7 @@ export function planMarkdown(plan: Plan): string {
 
 function toItem(row: PlanRow): ListItem {
   const { name, url, hours, why, companions } = row;
-  const first = item([linked(name, url), text(weekAndHours(row, unitOf(hours)))]);
+  const first = item([linked(name, url), text(weekAndHours(row, plural(hours, 'hour')))]);
   const also = companions.map((each) => item([text('also: '), linked(each.text, each.url)]));
   const more = also.length === 0 ? [] : [list(also)];
   return { ...first, checked: false, children: [...first.children, paragraph(why), ...more] };
@@ -63,8 +64,4 @@ function item(children: PhrasingContent[]): ListItem {
 
 function list(children: ListItem[]): List {
   return { type: 'list', ordered: false, spread: false, children };
-}
-
-function unitOf(hours: number): string {
-  return hours === 1 ? 'hour' : 'hours';
 }

@@ -1,4 +1,5 @@
 /** Arranges the papers of a theme as small trees. The page and the command line draw the same bands. */
+import { counted } from '../model/phrasing.ts';
 
 /**
  * Returns the parent of each shown paper within its band: the nearest paper above it in the family tree that the band shows.
@@ -24,5 +25,5 @@ export const otherPapers = 'Other papers';
 /** "18 papers, 2000–2016" */
 export function themeExtent(size: number, years: { readonly from: number; readonly to: number } | null): string {
   const span = years === null ? '' : years.from === years.to ? `, ${years.from}` : `, ${years.from}–${years.to}`;
-  return `${size} ${size === 1 ? 'paper' : 'papers'}${span}`;
+  return `${counted(size, 'paper')}${span}`;
 }

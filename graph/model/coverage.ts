@@ -2,6 +2,7 @@
 
 import type { PaperCounts, ReferencesStatus } from './paper.ts';
 import { labelOf } from './paper-label.ts';
+import { counted } from './phrasing.ts';
 import { printNumber } from './print-number.ts';
 import { quoted } from './topic.ts';
 
@@ -79,20 +80,16 @@ export function updateInWords({ since, checked, unchecked, gained, newPapers }: 
   ].join(' ');
 }
 
-function counted(number: number, noun: string): string {
-  return `${printNumber(number)} ${noun}${number === 1 ? '' : 's'}`;
-}
-
 /** Says whose references a ranking of works has counted. */
 export function countedAmong({
   of,
-  counted,
+  counted: citing,
 }: {
   readonly of?: { readonly text: string; readonly kind: string };
   readonly counted: number | null;
 }): string {
-  if (of === undefined || counted === null) return 'Counted in the references of all papers of this graph.';
-  const papers = `${printNumber(counted)} ${counted === 1 ? 'paper' : 'papers'}`;
+  if (of === undefined || citing === null) return 'Counted in the references of all papers of this graph.';
+  const papers = counted(citing, 'paper');
   if (of.kind === 'topic') return `Counted in the references of ${papers} on ${of.text}.`;
   return `Counted in the references of ${papers}${of.kind === 'section' ? ` of ${of.text}` : `: ${of.text} and those that cite it`}.`;
 }

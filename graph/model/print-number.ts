@@ -1,4 +1,4 @@
-/** "7,853": `toLocaleString` takes as long for its first number as the page for drawing a hundred papers. */
+/** Separates thousands with commas: "7,853". `toLocaleString` would load locale data, which delays the page's first drawing. */
 export function printNumber(value: number): string {
-  return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
+  return String(value).replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','));
 }

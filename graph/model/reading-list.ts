@@ -1,3 +1,6 @@
+import { counted } from './phrasing.ts';
+import { printNumber } from './print-number.ts';
+
 /** A reading list: sections and entries in the order of the text, each entry with what became of it. */
 export const entryKinds = [
   'paper',
@@ -144,5 +147,5 @@ export function summarizeList(
 
 /** "26 of 41 papers and books found". */
 export function foundInWords({ matched, scholarly }: Pick<ListSummary, 'matched' | 'scholarly'>): string {
-  return `${matched} of ${scholarly} ${scholarly === 1 ? 'paper or book' : 'papers and books'} found`;
+  return `${printNumber(matched)} of ${counted(scholarly, 'paper or book', 'papers and books')} found`;
 }

@@ -1,6 +1,7 @@
 /** A typed question in plain words, so that a reader sees how it was understood. Read again, it is the same question. */
 import type { Question } from '../answers/question.ts';
 import type { Subject } from '../answers/study.ts';
+import { counted } from '../model/phrasing.ts';
 import { saidYears } from '../model/said-years.ts';
 import { wordsOf } from './words.ts';
 
@@ -85,10 +86,6 @@ function narrowing(question: Narrowed): string {
     list === undefined ? '' : `, only from the list ${quote(list)}`,
     notIn === undefined ? '' : `, not in the list ${quote(notIn)}`,
   ].join('');
-}
-
-function counted(count: number, unit: string): string {
-  return `${count} ${unit}${count === 1 ? '' : 's'}`;
 }
 
 function name({ text }: Subject): string {

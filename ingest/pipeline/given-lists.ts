@@ -1,7 +1,7 @@
 /** The lists of an ingest beside those that the library has: before, and in the report afterwards. */
 import { basename } from 'node:path';
 import type { StoredPaper } from '../../graph/model/paper.ts';
-import { printNumber } from '../../graph/model/print-number.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import { type ListSummary, type StoredEntry, summarizeList } from '../../graph/model/reading-list.ts';
 import { shorten } from '../../graph/model/shorten.ts';
 import type { Library } from '../library/library.ts';
@@ -60,9 +60,8 @@ export function removalWarning(
     ({ id, status }) => !now.has(id) || (status === 'full' && now.get(id)!.status === 'stub'),
   );
   if (removed.length === 0) return [];
-  const [count, example] =
-    removed.length === 1 ? ['1 paper', ':'] : [`${printNumber(removed.length)} papers`, ', such as'];
+  const example = removed.length === 1 ? ':' : ', such as';
   return [
-    `${basename(origin)} has changed, so this ingest removed ${count} that it no longer lists${example} "${shorten(removed[0]!.title, 60)}". To keep both versions of a file, ingest them under different names.`,
+    `${basename(origin)} has changed, so this ingest removed ${counted(removed.length, 'paper')} that it no longer lists${example} "${shorten(removed[0]!.title, 60)}". To keep both versions of a file, ingest them under different names.`,
   ];
 }

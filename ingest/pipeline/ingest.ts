@@ -3,6 +3,7 @@
  * results is a pure function of the lists, records and reference strings that were ever given.
  */
 import { StemmaError } from '../../graph/model/errors.ts';
+import { printNumber } from '../../graph/model/print-number.ts';
 import type { Evidence } from '../evidence.ts';
 import { checkDecided } from '../library/decisions/decisions-check.ts';
 import type { ChangedKey } from '../library/identity/key-rows.ts';
@@ -202,7 +203,7 @@ export async function storeFound(
   );
   const followed = await followIfThere(stores, options.onEvent);
   if (stopped !== null) {
-    const [done, total] = [stopped.done, stopped.total].map((count) => count.toLocaleString('en'));
+    const [done, total] = [stopped.done, stopped.total].map(printNumber);
     throw new StemmaError('internal', `Interrupted. ${done} of ${total} records are stored.`, {
       hint: 'The same ingest goes on from there.',
     });

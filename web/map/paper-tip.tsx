@@ -1,8 +1,8 @@
 /** What is said of the paper under the pointer or the keyboard's cursor, beside it. */
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../graph/model/phrasing.ts';
 import { summaryInWords } from '../../graph/model/summary.ts';
 import type { Paper } from '../api/client.ts';
-import { count } from '../state/paper-words.ts';
 
 export interface TipPlace {
   readonly x: number;
@@ -67,7 +67,7 @@ function factsOf({ year, venue, counts, status }: Paper, subject: string | null)
   const facts = [
     year === null ? 'no year known' : String(year),
     venue,
-    counts.worldwide === undefined ? null : `${count(counts.worldwide, 'citation')} worldwide`,
+    counts.worldwide === undefined ? null : `${counted(counts.worldwide, 'citation')} worldwide`,
     `cited ${counts.citations} · builds on ${counts.references} here`,
     status === 'stub' ? 'known only from citations' : null,
     subject,

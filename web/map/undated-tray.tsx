@@ -1,4 +1,6 @@
 /** Papers that have no place on the axis of years: named beside it, so that none is lost. */
+
+import { counted } from '../../graph/model/phrasing.ts';
 import { useExplorer } from '../state/context.ts';
 import type { NodeLook } from './map-model.ts';
 
@@ -13,7 +15,7 @@ export function UndatedTray({
   if (ids.length === 0) return null;
   return (
     <details class="undated">
-      <summary>{ids.length === 1 ? '1 paper' : `${ids.length} papers`} without a year</summary>
+      <summary>{counted(ids.length, 'paper')} without a year</summary>
       <ul>
         {ids.map((id) => (
           <li key={id}>

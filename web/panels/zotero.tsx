@@ -1,9 +1,9 @@
 /** The page's use of Zotero, where the server offers it. */
 import { signal, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { counted } from '../../graph/model/phrasing.ts';
 import type { SentToZotero } from '../api/saved-client.ts';
 import { useExplorer } from '../state/context.ts';
-import { count } from '../state/paper-words.ts';
 import { isSystemId } from '../state/system-id.ts';
 import { ChangeForm } from './change-form.tsx';
 
@@ -35,7 +35,7 @@ export function SendToZotero({ ids: all }: { readonly ids: readonly string[] }) 
   const check = async (): Promise<void> => void (step.value = await api.sendToZotero(ids, true));
   const send = async (): Promise<void> => {
     const sent = await api.sendToZotero(ids, false);
-    added.value = `${count(sent.added, 'paper')} added to ${sent.target}`;
+    added.value = `${counted(sent.added, 'paper')} added to ${sent.target}`;
     actions.announce(added.value);
     close();
   };
@@ -53,7 +53,7 @@ export function SendToZotero({ ids: all }: { readonly ids: readonly string[] }) 
       {step.value !== 'closed' && (
         <div class="menu-items card">
           <ChangeForm
-            action={isReady ? `Add ${count(plan.lacking, 'paper')}` : 'Check again'}
+            action={isReady ? `Add ${counted(plan.lacking, 'paper')}` : 'Check again'}
             onSubmit={isReady ? send : check}
             onCancel={close}
             startsAtOnce
@@ -70,7 +70,9 @@ export function SendToZotero({ ids: all }: { readonly ids: readonly string[] }) 
 
 function inWords({ target, lacking, owned, untitled }: SentToZotero): string {
   return [
-    lacking === 0 ? 'Nothing to add.' : `${count(lacking, 'paper')} will go to ${target}, which is selected in Zotero.`,
+    lacking === 0
+      ? 'Nothing to add.'
+      : `${counted(lacking, 'paper')} will go to ${target}, which is selected in Zotero.`,
     owned === 0 ? '' : `Zotero has ${owned} already.`,
     untitled === 0 ? '' : `Left out for lack of a title: ${untitled}.`,
   ].join(' ');

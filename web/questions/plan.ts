@@ -1,5 +1,6 @@
 /** What to read to understand a paper or topic, in stages and weeks. */
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import type { Api, Paper, Plan, PlanRequest, SaidQuestion } from '../api/client.ts';
 import type { PlanChoices } from '../api/saved-client.ts';
 import { idsIn, numberIn } from '../state/address.ts';
@@ -86,7 +87,7 @@ export const planKind: Kind<PlanQuestion, PlanAnswer> = {
       async preview(api, abort) {
         const { stages, hours } = await api.plan(planOf(id), abort);
         const papers = stages.reduce((sum, stage) => sum + stage.papers.length, 0);
-        return `a plan of ${papers} ${papers === 1 ? 'paper' : 'papers'}, ${Math.round(hours)} hours`;
+        return `a plan of ${counted(papers, 'paper')}, ${Math.round(hours)} hours`;
       },
     },
   ],

@@ -2,6 +2,7 @@
 
 import { opensWithThemes, pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
+import { counted } from '../../graph/model/phrasing.ts';
 import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion, SystemsAnswer } from '../api/client.ts';
 import { idsIn, numberIn } from '../state/address.ts';
 import type { Answer, AnswerTheme } from '../state/answer.ts';
@@ -194,7 +195,7 @@ function preview(id: string, counts: Paper['counts'], side: 'references' | 'cita
     const count = counts[side];
     if (count === 0) return 'none fetched so far';
     const names = (await api.leans(id, namedInPreview, abort))[side].map(labelOf);
-    return `${count} ${count === 1 ? 'paper' : 'papers'}: ${names.join(', ')}${names.length < count ? ' …' : ''}`;
+    return `${counted(count, 'paper')}: ${names.join(', ')}${names.length < count ? ' …' : ''}`;
   };
 }
 
@@ -237,5 +238,5 @@ export function rootNames({ papers }: Pick<Answer, 'papers'>, most = 2): string 
   if (names.length === 0) return 'this paper';
   if (names.length <= most) return names.join(' and ');
   const others = names.length - most;
-  return `${names.slice(0, most).join(', ')} and ${others} ${others === 1 ? 'other' : 'others'}`;
+  return `${names.slice(0, most).join(', ')} and ${counted(others, 'other')}`;
 }

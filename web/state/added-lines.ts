@@ -1,4 +1,6 @@
 /** What became of the lines of a list that is being added, in the groups in which a person wants to see them. Pure. */
+
+import { printNumber } from '../../graph/model/print-number.ts';
 import type { AddedLine, Candidate, JobReport, NewList, ReviewItem, RunningJob } from '../api/adding-client.ts';
 import type { Entry, Paper } from '../api/client.ts';
 import type { JustAdded } from './own-workspace.ts';
@@ -137,7 +139,7 @@ function storingOf(progress: RunningJob['progress']) {
 export function storingWords({ progress }: Pick<RunningJob, 'progress'>): string | null {
   const { merge, store } = storingOf(progress) ?? {};
   if (merge === undefined) return null;
-  const [done, total] = [merge.done, merge.total].map((count) => count.toLocaleString('en'));
+  const [done, total] = [merge.done, merge.total].map(printNumber);
   const seconds = Math.ceil((store ?? merge).secondsLeft ?? 0);
   const left = seconds === 0 ? '' : `, ${seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`} left`;
   return store === undefined ? `${done} of ${total} records merged${left}` : `Storing the graph${left}`;

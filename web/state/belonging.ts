@@ -1,4 +1,6 @@
 /** Which subject a paper belongs to, and how subjects and sections are called. */
+
+import { capitalized } from '../../graph/model/phrasing.ts';
 import type { Cluster } from '../api/client.ts';
 
 export type NamedCluster = Pick<Cluster, 'terms' | 'number'>;
@@ -11,7 +13,7 @@ export function clusterOfPapers(clusters: readonly Cluster[]): ReadonlyMap<strin
 export function clusterName({ terms, number }: NamedCluster): string {
   if (terms.length === 0) return `Cluster ${number + 1}`;
   const words = terms.slice(0, 2).join(', ');
-  return words.charAt(0).toUpperCase() + words.slice(1);
+  return capitalized(words);
 }
 
 /** How a section is written: its headings, outermost first. */

@@ -3,7 +3,7 @@ import { pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { surname } from '../../graph/model/name-parts.ts';
 import { nameInTitle } from '../../graph/model/paper-label.ts';
 import { identifierLinks, webAddress } from '../../graph/model/paper-links.ts';
-import { printNumber } from '../../graph/model/print-number.ts';
+import { allOf, counted, plural } from '../../graph/model/phrasing.ts';
 import type { Paper, PaperDetails, Plan } from '../api/client.ts';
 
 /** The short name where there is one, else the title. */
@@ -84,19 +84,12 @@ export function referencesKnown({ counts, referencesStatus, reportedReferenceCou
   if (reportedReferenceCount !== null && reportedReferenceCount > references) {
     return `${references} of ${reportedReferenceCount} references known`;
   }
-  const all = `${references} ${references === 1 ? 'reference' : 'references'} known`;
+  const all = `${counted(references, 'reference')} known`;
   return referencesStatus === 'partial' ? `${all}, and there may be more` : all;
 }
 
 /** "bundled and crossref say so". */
 export function saidBy(sources: readonly string[]): string {
   if (sources.length === 0) return 'no source named';
-  const verb = sources.length === 1 ? 'says so' : 'say so';
-  const last = sources.at(-1)!;
-  return `${sources.length === 1 ? last : `${sources.slice(0, -1).join(', ')} and ${last}`} ${verb}`;
-}
-
-/** "1 paper", "7,853 papers". */
-export function count(number: number, noun: string): string {
-  return `${printNumber(number)} ${noun}${number === 1 ? '' : 's'}`;
+  return `${allOf(sources)} ${plural(sources.length, 'says', 'say')} so`;
 }

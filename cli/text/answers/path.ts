@@ -1,5 +1,6 @@
 /** Chains of citations, each step with what it took from the one before. */
 import { describePaper, labelOf, labelsOf, type MainPathAnswer, type PathsAnswer } from '../../../graph/index.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 
 export function pathsInWords({ from, to, direction, isDirect, paths, steps, papers }: PathsAnswer): string {
   if (direction === null) return `No chain of citations joins ${describePaper(from)} and ${describePaper(to)}.`;
@@ -33,7 +34,7 @@ export function mainPathInWords({ main, routes, papers, citations, collection }:
   });
   const detours = routes.map((route) => route.papers.filter((id) => !main.includes(id)).map((id) => labels.get(id)));
   const beside = new Set(detours.filter((names) => names.length > 0).map((names) => `  ${names.join(' → ')}`));
-  const heading = `The main path through ${collection.papers.toLocaleString('en')} papers:`;
+  const heading = `The main path through ${printNumber(collection.papers)} papers:`;
   return [heading, '', ...chain, ...(beside.size === 0 ? [] : ['', 'Key routes also lead through:', ...beside])].join(
     '\n',
   );

@@ -1,6 +1,7 @@
 /** Similar papers, each with the counts that speak for it. */
 import type { SimilarAnswer } from '../../../graph/index.ts';
-import { counted, inColumns, usualPapers } from '../paper-lines.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
+import { inColumns, usualPapers } from '../paper-lines.ts';
 
 export function similarInWords({ papers }: SimilarAnswer, limit = usualPapers, list = inColumns): string {
   return list(

@@ -1,6 +1,6 @@
 /** Clusters in two levels, with their key papers. */
 import { type Cluster, type ClustersAnswer, labelsOf, type Paper } from '../../../graph/index.ts';
-import { counted } from '../report.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 
 export function topicsInWords({ clusters }: ClustersAnswer): string {
   return clusters

@@ -8,9 +8,10 @@
  */
 import { distance } from '../../lineage/paths/shortest-paths.ts';
 import type { LineageDirection, NeighbourDirection } from '../../model/citation.ts';
+import { printNumber } from '../../model/print-number.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph, LoadedScope } from './loaded-graph.ts';
-import { counted, type ScopeLimits } from './scope.ts';
+import type { ScopeLimits } from './scope.ts';
 import { ScopeCollector } from './scope-collector.ts';
 
 export interface ScopeRequest {
@@ -197,7 +198,7 @@ async function closeCircles(
 
 function cutAt(collector: ScopeCollector, limits: ScopeLimits, step: number): string {
   const bound = collector.cutAt!;
-  return ` It was cut at ${counted(limits[bound])} ${bound}, in step ${step}: papers from there on are missing.`;
+  return ` It was cut at ${printNumber(limits[bound])} ${bound}, in step ${step}: papers from there on are missing.`;
 }
 
 function finished(

@@ -1,5 +1,6 @@
 /** Describes scopes: the part of a graph that is loaded for one answer when the whole is too large for memory. */
 import { StemmaError } from '../../model/errors.ts';
+import { printNumber } from '../../model/print-number.ts';
 import type { StoreStats } from '../../store/graph-store.ts';
 
 /** What may be fetched for the walk of one answer, and once more for the papers beside it. */
@@ -19,21 +20,16 @@ export const defaultMaxCitations = 50_000_000;
 type Size = Pick<StoreStats, 'papers' | 'citations'>;
 
 export function reasonFor(size: Size, maxCitations: number): string {
-  return `The graph has ${counted(size.citations)} citations, and at most ${counted(maxCitations)} are held in memory: this answer is made from the neighbourhood of the papers asked about.`;
+  return `The graph has ${printNumber(size.citations)} citations, and at most ${printNumber(maxCitations)} are held in memory: this answer is made from the neighbourhood of the papers asked about.`;
 }
 
 /** @param why a sentence on what makes the question one of the whole graph */
 export function refusal(why: string, size: Size, maxCitations: number): StemmaError {
   return new StemmaError(
     'not-supported',
-    `${why} The graph has ${counted(size.citations)} citations, and at most ${counted(maxCitations)} are held in memory.`,
+    `${why} The graph has ${printNumber(size.citations)} citations, and at most ${printNumber(maxCitations)} are held in memory.`,
     {
       hint: 'Set STEMMA_MAX_CITATIONS higher where there is memory for it (about 50 bytes a citation while it is loaded).',
     },
   );
-}
-
-/** `50,000,000`, in any locale. */
-export function counted(number: number): string {
-  return number.toLocaleString('en-US');
 }

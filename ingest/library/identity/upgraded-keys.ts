@@ -1,4 +1,6 @@
 /** Finds the citation keys that an upgrade replaced, by comparing with the keys that exports had before it. */
+
+import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import type { ChangedKey } from './key-rows.ts';
 
@@ -28,7 +30,7 @@ export class UpgradedKeys {
       UPDATE upgraded_keys SET compared = 1`);
     const { length } = this.changed();
     if (length === 0) return;
-    const keys = length === 1 ? 'one citation key' : `${length.toLocaleString('en')} citation keys`;
+    const keys = length === 1 ? 'one citation key' : `${printNumber(length)} citation keys`;
     this.#connection.onWarning(`The upgrade replaced ${keys}. To see which: stemma doctor`);
   }
 

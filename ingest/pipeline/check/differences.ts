@@ -3,6 +3,7 @@ import type { Finding } from '../../../graph/model/finding.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { hasUnnamed } from '../../../graph/model/name-parts.ts';
 import type { Author, ReferenceString } from '../../../graph/model/paper.ts';
+import { someOf } from '../../../graph/model/phrasing.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import { authorNames, recordKeys } from '../../evidence.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
@@ -128,8 +129,7 @@ function compareAuthors({ mention, records }: Case): Difference | undefined {
   if (!isStated || authors.length === 0 || faults.length === 0 || faults.some(({ isWrong }) => !isWrong))
     return undefined;
   const { one, names, foreign, lacking } = faults[0]!;
-  const some = (all: readonly string[]) =>
-    all.slice(0, 6).join(', ') + (all.length > 6 ? ` and ${all.length - 6} more` : '');
+  const some = (all: readonly string[]) => someOf(all, 6);
   const isPartly = foreign.length < authors.length && hasMoreAuthors !== true;
   const difference =
     foreign.length === 0

@@ -1,5 +1,6 @@
 /** Typing errors in a title, told by comparing it word by word with the one that a source gives. */
 import { fold } from '../../../graph/model/folding.ts';
+import { capitalized } from '../../../graph/model/phrasing.ts';
 import { typingErrors } from '../../../graph/questions/spelling.ts';
 
 export interface Slip {
@@ -47,7 +48,7 @@ export function americanSpelling(word: string): string {
 /** With a capital where the line has one. */
 function asWritten({ word, right }: Slip): string {
   const isCapital = /^\p{Lu}/u.test(word);
-  return isCapital ? right.charAt(0).toUpperCase() + right.slice(1) : right.charAt(0).toLowerCase() + right.slice(1);
+  return isCapital ? capitalized(right) : right.charAt(0).toLowerCase() + right.slice(1);
 }
 
 /** Two digits that changed places, or one that is wrong: 1987 for 1978, 2011 for 2001. A later version is seldom ten years younger. */

@@ -1,11 +1,13 @@
 /** What is wrong with a graph, in words; with `mend`, the library's word is written over it. */
 import { isStemmaError } from '../../../graph/model/errors.ts';
+import { someOf } from '../../../graph/model/phrasing.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
 import { followIfThere } from '../follow-library.ts';
 import { compareGraph, type GraphDifferences } from './compare-graph.ts';
-import { type Finding, someOf } from './finding.ts';
+import type { Finding } from './finding.ts';
 
 /** A graph of a server that cannot be reached is a finding, not a failure. */
 export async function checkGraph(
@@ -54,8 +56,8 @@ async function compared(stores: Stores, mend: boolean): Promise<Finding[]> {
 
 function inWords({ papers, lists }: Omit<GraphDifferences, 'unknown'>, isMended: boolean): Finding {
   const parts = [
-    ...(papers.length === 0 ? [] : [`${papers.length.toLocaleString('en')} of its papers (${someOf(papers)})`]),
-    ...(lists.length === 0 ? [] : [`${lists.length.toLocaleString('en')} of its lists (${someOf(lists)})`]),
+    ...(papers.length === 0 ? [] : [`${printNumber(papers.length)} of its papers (${someOf(papers)})`]),
+    ...(lists.length === 0 ? [] : [`${printNumber(lists.length)} of its lists (${someOf(lists)})`]),
   ];
   return {
     state: isMended ? 'mended' : 'open',
@@ -69,7 +71,7 @@ function inWords({ papers, lists }: Omit<GraphDifferences, 'unknown'>, isMended:
 function addedByHand(ids: readonly string[]): Finding {
   return {
     state: 'note',
-    found: `The library does not know ${ids.length.toLocaleString('en')} of the graph's papers: ${someOf(ids)}.`,
+    found: `The library does not know ${printNumber(ids.length)} of the graph's papers: ${someOf(ids)}.`,
     advice: 'They were added by hand, and stay. Remove them in Neo4j if nobody needs them.',
   };
 }

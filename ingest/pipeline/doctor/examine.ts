@@ -1,5 +1,7 @@
 /** `stemma doctor`: looks at everything that may be wrong with what Stemma keeps. What it mends is never lost: it follows from the library. */
 import { existsSync } from 'node:fs';
+import { someOf } from '../../../graph/model/phrasing.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import { stagingFiles } from '../../library/imports/staged-graph.ts';
 import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
@@ -7,7 +9,7 @@ import { collectionInput } from '../journal.ts';
 import { worksOfNobody } from '../prune.ts';
 import { checkGraph } from './check-graph.ts';
 import { checkDecisions } from './check-home.ts';
-import { type Finding, someOf } from './finding.ts';
+import type { Finding } from './finding.ts';
 import { checkLeftovers } from './leftovers.ts';
 
 export interface Examined extends Omit<Stores, 'library'> {
@@ -89,7 +91,7 @@ function unfinishedImports({ location }: Library): Finding[] {
 function orphans(library: Library): Finding[] {
   const count = worksOfNobody(library);
   if (count === 0) return [];
-  const papers = count === 1 ? 'one paper' : `${count.toLocaleString('en')} papers`;
+  const papers = count === 1 ? 'one paper' : `${printNumber(count)} papers`;
   return [
     {
       state: 'note',

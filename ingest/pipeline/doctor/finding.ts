@@ -7,9 +7,3 @@ export interface Finding {
   /** What to do about it; null: nothing. */
   readonly advice: string | null;
 }
-
-/** Some of many names, and how many more there are. */
-export function someOf(names: readonly string[], most = 5): string {
-  const rest = names.length - most;
-  return `${names.slice(0, most).join(', ')}${rest > 0 ? ` and ${rest.toLocaleString('en')} more` : ''}`;
-}

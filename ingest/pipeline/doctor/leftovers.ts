@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isRunning } from '../../../graph/files/is-running.ts';
-import { type Finding, someOf } from './finding.ts';
+import { someOf } from '../../../graph/model/phrasing.ts';
+import type { Finding } from './finding.ts';
 
 /** Drafts of files, copies that were being saved or restored, and workspaces that were being removed. */
 const scratch =

@@ -1,4 +1,6 @@
 /** Which other ids lead to a work, and who gave them to it. */
+
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { Form } from '../../works/forms/forms.ts';
 import { identityKeys } from '../../works/pairs/shared-keys.ts';
 import type { PaperEvidence } from './field-origins.ts';
@@ -20,7 +22,7 @@ export function aliasOrigins(aliases: readonly string[], { forms }: PaperEvidenc
     const isIdentifier = having.some(({ titleId }) => titleId !== alias);
     return {
       alias,
-      from: [...records, ...(strings === 0 ? [] : [`${strings} string${strings === 1 ? '' : 's'}`])],
+      from: [...records, ...(strings === 0 ? [] : [counted(strings, 'string')])],
       described: having[0] === undefined ? null : descriptionOf(having[0]),
       kind: isIdentifier ? 'identifier' : having.length > 0 ? 'printed-title' : 'former-id',
     };

@@ -1,6 +1,7 @@
 /** Where each value that is shown of a work comes from: the rule that picks it, who says so and who says otherwise. */
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord, ReferenceString } from '../../../graph/model/paper.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
 import type { Form } from '../../works/forms/forms.ts';
 
@@ -144,7 +145,7 @@ function originOf(field: Field, value: string, { paper, records, strings }: Pape
     field: field.name,
     value,
     rule: paper.status === 'full' ? field.ofRecord : field.ofStub,
-    from: records.length > 0 ? agreeing : inStrings === 0 ? [] : [count(inStrings)],
+    from: records.length > 0 ? agreeing : inStrings === 0 ? [] : [counted(inStrings, 'string')],
     otherwise: [
       ...said.flatMap((each) =>
         each.value === null || isSaid(each.value, value, field) ? [] : [{ from: each.from, value: each.value }],
@@ -161,7 +162,7 @@ function printedOtherwise(values: readonly (string | null)[]): { from: string; v
   return [...counts]
     .sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1))
     .slice(0, 3)
-    .map(([value, times]) => ({ from: count(times), value }));
+    .map(([value, times]) => ({ from: counted(times, 'string'), value }));
 }
 
 function identifierOrigin(key: string, { records, strings }: PaperEvidence): FieldOrigin {
@@ -178,7 +179,7 @@ function identifierOrigin(key: string, { records, strings }: PaperEvidence): Fie
     field: scheme,
     value: key,
     rule: 'of several of one kind, that of the published version, then the smallest',
-    from: [...from, ...(printing === 0 ? [] : [count(printing)])],
+    from: [...from, ...(printing === 0 ? [] : [counted(printing, 'string')])],
     otherwise: others,
   };
 }
@@ -209,8 +210,4 @@ function list(values: readonly string[]): string | null {
 
 function text(value: number | null): string | null {
   return value === null ? null : String(value);
-}
-
-function count(strings: number): string {
-  return `${strings} string${strings === 1 ? '' : 's'}`;
 }

@@ -7,6 +7,7 @@ import { join, sep } from 'node:path';
 import { nameKey } from '../../../graph/lineage/facts/name-index.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 import { mapWorks, sink } from '../../sources/openalex/mapping.ts';
 import { jsonLines } from './json-lines.ts';
 import { parquetRows } from './parquet-rows.ts';
@@ -148,7 +149,7 @@ export async function worksNear(
 }
 
 function tooManyNear(steps: number): StemmaError {
-  const message = `More than ${mostNear.toLocaleString('en')} works lie within ${steps} steps of the list.`;
+  const message = `More than ${printNumber(mostNear)} works lie within ${steps} steps of the list.`;
   return new StemmaError('too-large', message, { hint: 'Take fewer steps, or choose by --topic.' });
 }
 

@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { writeWhole } from '../../../graph/files/write-whole.ts';
+import { someOf } from '../../../graph/model/phrasing.ts';
 import type { ReadingList } from '../../../graph/model/reading-list.ts';
 import type { Evidence, SourceRecord } from '../../evidence.ts';
 import { findDecisions } from '../../library/decisions/decisions-file.ts';
 import type { Library } from '../../library/library.ts';
 import type { ListHead } from '../../library/lists/list-rows.ts';
-import { someOf } from '../doctor/finding.ts';
 import type { ListText } from '../list-input.ts';
 import { pdfKeyPrefix } from './pdf-evidence.ts';
 

@@ -1,4 +1,6 @@
 /** What speaks for and against a candidate for a list's line, in words. */
+
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
 import { toComparable } from '../../works/compare/compare.ts';
@@ -25,7 +27,7 @@ export function judgeCandidate(
       authorsInWords(mention.authors, names),
       yearsInWords(mention.year, year),
       status === 'full' ? 'has a record of its own' : 'known only from citations',
-      `cited ${counts.citations} time${counts.citations === 1 ? '' : 's'} in this graph`,
+      `cited ${counted(counts.citations, 'time')} in this graph`,
     ],
   };
 }
@@ -42,5 +44,5 @@ function yearsInWords(ofLine: number | null, ofPaper: number | null): string {
   if (ofLine === null) return 'the line gives no year';
   if (ofPaper === null) return 'its year is not known';
   const gap = Math.abs(ofLine - ofPaper);
-  return gap === 0 ? 'same year' : `${gap} year${gap === 1 ? '' : 's'} apart`;
+  return gap === 0 ? 'same year' : `${counted(gap, 'year')} apart`;
 }

@@ -1,5 +1,6 @@
 /** Why a topic was not fetched, with what the user can do about it. */
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import { allMeanings, type TopicMeaning, topicCommand } from '../../../graph/model/topic.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
@@ -36,7 +37,7 @@ export function noHits(words: string): StemmaError {
 }
 
 export function tooFewReferences(words: string, hits: number, withReferences: number): StemmaError {
-  const found = `${hits} ${hits === 1 ? 'paper was' : 'papers were'} found for "${words}"`;
+  const found = `${counted(hits, 'paper was', 'papers were')} found for "${words}"`;
   return new StemmaError(
     'not-found',
     `${found}, ${withReferences} with known references: too few shared references to tell what the topic builds on.`,

@@ -3,6 +3,7 @@
  * Leslie", "Lamport", with how sure it is that the words are a name.
  */
 import { foldLetters } from '../../../graph/model/folding.ts';
+import { capitalized } from '../../../graph/model/phrasing.ts';
 import { givenNames, pinyinName, titleWords, wordEnding } from './known-words.ts';
 import { letterPattern, matchLetters } from './letter-pattern.ts';
 
@@ -16,7 +17,7 @@ export type NameReader = (text: string, at: number) => Name | null;
 
 const particles =
   'van vander vanden von der den de del della di da dos du la le el al bin ibn ben ter ten zu zur af ul'.split(' ');
-const spellings = particles.flatMap((word) => [word, word[0]!.toUpperCase() + word.slice(1), word.toUpperCase()]);
+const spellings = particles.flatMap((word) => [word, capitalized(word), word.toUpperCase()]);
 const particle = `(?:(?:${spellings.join('|')})\\s+|d['’]\\s?|u\\.\\s)`;
 const capital = "(?:[dlLDO]['’]|Mc|Mac|Van|De|Le|Di|La|O|d[aei]|[ae]l-?|van)?\\p{Lu}[\\p{L}\\p{M}'’‘`~´¨]*";
 const surname = `(?:${particle}){0,3}${capital}(?:(?:[-‐–]\\s?|\\s[-‐–](?=\\S))${capital}|[-‐–]\\p{Ll}[\\p{L}\\p{M}]*){0,3}(?:\\s[iy]\\s${capital})?`;

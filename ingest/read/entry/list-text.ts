@@ -3,6 +3,7 @@
  * size is bounded before the parser runs.
  */
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { printNumber } from '../../../graph/model/print-number.ts';
 
 /**
  * Characters. remark takes about 5 s and 400 MB for a megabyte of dense list (measured on 2 cores), four times that in
@@ -59,7 +60,7 @@ export function refuseDenseMarkup(text: string, name: string, maxInLine = maxMar
       const [limit, unit] = inAll > maxMarks ? [maxMarks, 'list'] : [maxInLine, 'line'];
       throw new StemmaError(
         'too-large',
-        `${name}, line ${line}: a ${unit} may have at most ${limit.toLocaleString('en')} markup signs (< [ * \`).`,
+        `${name}, line ${line}: a ${unit} may have at most ${printNumber(limit)} markup signs (< [ * \`).`,
         { hint: `Split the ${unit}.` },
       );
     }

@@ -1,5 +1,6 @@
 /** Says what the reader saw and did not turn into entries. */
 
+import { someOf } from '../../../graph/model/phrasing.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import { hasDate, opensWithAuthors, withoutLabel } from '../citation/reference-reader.ts';
 import { shortened } from '../entry/bibliographic-item.ts';
@@ -69,8 +70,5 @@ function unreadLinks(blocks: readonly Block[], items: readonly ReadItem[]): stri
   const lines = [...new Set(unread.map(({ line }) => line))];
   if (lines.length === 0) return [];
   const much = lines.length > 2 && lines.length > items.length / 4 ? 'Much of the file was not read. ' : '';
-  const more = lines.length > maxLines ? ` and ${lines.length - maxLines} more` : '';
-  return [
-    `${much}Links to papers without a title or an identifier were left out: line ${lines.slice(0, maxLines).join(', ')}${more}.`,
-  ];
+  return [`${much}Links to papers without a title or an identifier were left out: line ${someOf(lines, maxLines)}.`];
 }

@@ -1,5 +1,6 @@
 /** One list that is being added: its lines while they are looked up, then in groups, with what needs a person first. */
 import { useRef } from 'preact/hooks';
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { Decision } from '../../api/adding-client.ts';
 import type { Entry } from '../../api/client.ts';
 import {
@@ -17,7 +18,7 @@ import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import { fieldName } from '../../state/field-name.ts';
 import { newField } from '../../state/first-field.ts';
-import { calledName, count } from '../../state/paper-words.ts';
+import { calledName } from '../../state/paper-words.ts';
 import { WorkspaceOffer } from '../workspaces/workspace-offer.tsx';
 import { OpenLine } from './open-line.tsx';
 
@@ -149,7 +150,7 @@ function Groups({
       )}
       {others.length > 0 && (
         <h4>
-          {count(others.length, 'other line')} <span>talks, blogs, courses: kept in the list</span>
+          {counted(others.length, 'other line')} <span>talks, blogs, courses: kept in the list</span>
         </h4>
       )}
     </div>

@@ -10,12 +10,12 @@ import type { Explorer } from '../../state/explorer.ts';
 import { fieldName } from '../../state/field-name.ts';
 import { fieldUrl, firstFieldApi, newField } from '../../state/first-field.ts';
 import { justAdded } from '../../state/own-workspace.ts';
-import { count } from '../../state/paper-words.ts';
 import { TokenForm } from '../token-form.tsx';
 import { AddedListView } from './added-list.tsx';
 import { AddingForm } from './adding-form.tsx';
 import { droppedFiles } from './dropped-files.ts';
 import './adding.css';
+import { counted } from '../../../graph/model/phrasing.ts';
 
 let store: Adding | null = null;
 
@@ -134,5 +134,5 @@ function headingOf(lists: readonly AddedList[]): string {
     ({ read, failure, job }) => read !== null || failure !== null || job?.status === 'cancelled',
   );
   if (lines === 0) return isDone ? 'Added nothing' : 'Adding papers';
-  return `${isDone ? 'Added' : 'Adding'} ${count(lines, 'line')}`;
+  return `${isDone ? 'Added' : 'Adding'} ${counted(lines, 'line')}`;
 }

@@ -1,9 +1,9 @@
 /** What an answer lacks, each with the button that fetches it: papers on its topic, and titles. */
 import { untitledWorks } from '../../../graph/model/coverage.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { thinNotice, topicWordsOf } from '../../../graph/model/topic.ts';
 import type { Plan } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import { fetchTopic } from '../../state/topic-fetch.ts';
 import { JobButton } from './job-button.tsx';
 
@@ -27,10 +27,10 @@ export function MissingTitles() {
   const works = untitledWorks(useExplorer().papers.value);
   if (works.length === 0) return null;
   const request = { path: '/api/fetch-titles', body: { ids: works.slice(0, maxTitles).map(({ id }) => id) } };
-  const result = ({ titles }: { titles: { found: number } }): string => `Found ${count(titles.found, 'title')}.`;
+  const result = ({ titles }: { titles: { found: number } }): string => `Found ${counted(titles.found, 'title')}.`;
   return (
     <JobButton label="Fetch titles" request={request} result={result}>
-      {count(works.length, 'work')} without a full title, known only from references.
+      {counted(works.length, 'work')} without a full title, known only from references.
     </JobButton>
   );
 }

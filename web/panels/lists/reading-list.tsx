@@ -1,6 +1,7 @@
 /** A reading list line by line: what was found, what needs the reader, and why. Nothing of a list is left out. */
 
 import { type Signal, useSignal } from '@preact/signals';
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { Entry, ListWithEntries } from '../../api/client.ts';
 import { listOf } from '../../questions/list.ts';
 import { planOf } from '../../questions/plan.ts';
@@ -37,7 +38,7 @@ export function ReadingList({ list, hasLines }: { readonly list: ListWithEntries
       )}{' '}
       {open > 0 && (
         <button type="button" class="button" onClick={() => actions.openSettling(list.id)}>
-          Review {open} {open === 1 ? 'line' : 'lines'}
+          Review {counted(open, 'line')}
         </button>
       )}
       <CompareWith id={list.id} />

@@ -1,12 +1,13 @@
 /** The paper pane: what is needed to judge one paper, then its relatives and the evidence. */
 import { useEffect, useRef } from 'preact/hooks';
 import { citationsWorldwide } from '../../../graph/model/coverage.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { summaryOrigins } from '../../../graph/model/summary.ts';
 import type { PaperDetails } from '../../api/client.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
-import { authorsLine, count, namedTitle } from '../../state/paper-words.ts';
+import { authorsLine, namedTitle } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { Opening } from '../opening.tsx';
 import { isPhone } from '../papers/paper-list.tsx';
@@ -135,7 +136,7 @@ function Heading({ details }: { readonly details: PaperDetails }) {
       </p>
       <p class="paper-facts" dir="auto">
         <i>{venue}</i> {year ?? 'No year known'}
-        {pages !== undefined && ` · ${count(pages, 'page')}`}
+        {pages !== undefined && ` · ${counted(pages, 'page')}`}
         {!isSystemId(id) && <Cited details={details} />}
       </p>
       {retracted === true && <p class="failure">A source says that this work was retracted or withdrawn.</p>}

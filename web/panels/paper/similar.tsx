@@ -1,8 +1,8 @@
 /** Papers that are cited together with this one and cite the same, asked for when the reader wants them. */
 import { useSignal } from '@preact/signals';
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { PaperDetails } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import { PaperButton } from '../paper-button.tsx';
 import { useLoaded } from '../use-loaded.ts';
 
@@ -30,8 +30,8 @@ export function Similar({ details: { id, counts } }: { readonly details: PaperDe
             <li key={paper.id}>
               <PaperButton paper={paper} />
               <span class="muted">
-                {paper.year ?? 'no year'} · cited with it by {count(coCitations, 'paper')} · shares{' '}
-                {count(sharedReferences, 'reference')}
+                {paper.year ?? 'no year'} · cited with it by {counted(coCitations, 'paper')} · shares{' '}
+                {counted(sharedReferences, 'reference')}
               </span>
             </li>
           ))}

@@ -1,7 +1,8 @@
 /** How large an answer is and how much it rests on, in words. Pure. */
+
+import { capitalized, counted } from '../../../graph/model/phrasing.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Answer } from '../../state/answer.ts';
-import { count } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 
 /** The roots of a tree are not counted, since they were asked. */
@@ -12,8 +13,8 @@ function papersFound({ papers, kind }: Answer): number {
 /** "90 of 97 papers", "77 papers". */
 export function answerSize(answer: Answer): string {
   const [found, { truncated }] = [papersFound(answer), answer];
-  if (truncated === null || truncated.total <= found) return count(found, 'paper');
-  return `${printNumber(found)} of ${count(truncated.total, 'paper')}`;
+  if (truncated === null || truncated.total <= found) return counted(found, 'paper');
+  return `${printNumber(found)} of ${counted(truncated.total, 'paper')}`;
 }
 
 /** How many papers were left out because a citation in passing is no descent, and the total that a list of descendants or ancestors counts; null when there are none. */
@@ -32,10 +33,8 @@ export function leftOutAsPassing(answer: Answer): string | null {
 export function provisional({ completeness }: Answer): string | null {
   const { papers, papersWithReferences } = completeness;
   if (papers === 0 || papersWithReferences >= papers) return null;
-  const share = `the reference lists of ${papersWithReferences} of ${count(papers, 'paper')} are known`;
-  return papersWithReferences * 2 < papers
-    ? `Provisional: only ${share}.`
-    : `${share.charAt(0).toUpperCase()}${share.slice(1)}.`;
+  const share = `the reference lists of ${papersWithReferences} of ${counted(papers, 'paper')} are known`;
+  return papersWithReferences * 2 < papers ? `Provisional: only ${share}.` : `${capitalized(share)}.`;
 }
 
 /** That an answer was made from a part of the graph, and what may be missing or otherwise for it. */

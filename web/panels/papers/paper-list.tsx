@@ -7,10 +7,11 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { pictureLabel, pictureTitle, starsTell } from '../../../graph/layout/picture-labels.ts';
 import { citationsWorldwide } from '../../../graph/model/coverage.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Explorer } from '../../state/explorer.ts';
-import { byline, calledName, count, titleBeside } from '../../state/paper-words.ts';
+import { byline, calledName, titleBeside } from '../../state/paper-words.ts';
 import { ListedMark } from '../listed-mark.tsx';
 import { type Quoted, QuoteLink } from '../paper/pdf-links.tsx';
 import { PaperName } from '../paper-button.tsx';
@@ -166,7 +167,7 @@ function WideText({ paper, says, isListed, isRead }: ListedPaper & { readonly is
       </span>
       <span class="paper-cited muted">
         {isListed && <ListedMark />}
-        {count(citationsWorldwide(paper), 'citation')}
+        {counted(citationsWorldwide(paper), 'citation')}
       </span>
       <span class="paper-byline muted" dir="auto">
         {marks.length > 0 && <span class="paper-marks">{marks.join(' · ')} · </span>}

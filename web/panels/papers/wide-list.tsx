@@ -2,9 +2,9 @@
 
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import { Choice } from '../choice.tsx';
 import { CopyBibtex, Download } from '../copy-bibtex.tsx';
 import { MissingTitles } from '../growing/gaps.tsx';
@@ -88,7 +88,7 @@ function FilteredList({ groups, label, order: ownOrder, notIn }: Props) {
         />
       </div>
       <p class="list-size muted">
-        <span aria-live="polite">{`${isWhole ? '' : `${printNumber(rows.length)} of `}${count(all.length, 'paper')}.`}</span>
+        <span aria-live="polite">{`${isWhole ? '' : `${printNumber(rows.length)} of `}${counted(all.length, 'paper')}.`}</span>
         {ids.length > 0 && (
           <>
             <SelectAll ids={ids} />

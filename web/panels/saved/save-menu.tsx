@@ -1,7 +1,8 @@
 /** Puts papers into collections and takes them out again. */
+
+import { counted } from '../../../graph/model/phrasing.ts';
 import { isSavedList } from '../../questions/list.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import { Menu } from '../menu.tsx';
 
 /** Offered until the reader has a collection. */
@@ -14,7 +15,7 @@ export function SaveMenu({ ids }: { readonly ids: readonly string[] }) {
     saved.change(async () => {
       await api.changeCollection(name, isIn ? { add: ids } : { remove: ids });
       await saved.load();
-      actions.announce(`${count(ids.length, 'paper')} ${isIn ? 'saved to' : 'removed from'} ${name}.`);
+      actions.announce(`${counted(ids.length, 'paper')} ${isIn ? 'saved to' : 'removed from'} ${name}.`);
       if (isSavedList(state.peek().question)) actions.reloadAnswer();
     });
   const create = (event: SubmitEvent): void => {

@@ -5,10 +5,10 @@ import type { RunningJob } from '../../api/adding-client.ts';
 import { keepToken } from '../../api/token.ts';
 import { doneShare } from '../../state/added-lines.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import { fetchTopic, type TopicFetch, topicFetch } from '../../state/topic-fetch.ts';
 import { TokenForm } from '../token-form.tsx';
 import '../growing/growing.css';
+import { counted } from '../../../graph/model/phrasing.ts';
 
 const steps: Partial<Record<RunningJob['progress'][number]['stage'], string>> = {
   search: 'Searching titles and abstracts …',
@@ -22,7 +22,7 @@ const finds = { search: 'on the topic', expand: 'that they cite', citations: 'of
 function foundSoFar({ progress }: RunningJob): string {
   const found = Object.entries(finds).flatMap(([name, words], at) => {
     const done = progress.find(({ stage }) => stage === name)?.done ?? 0;
-    return done === 0 ? [] : `${at === 0 ? count(done, 'paper') : done} ${words}`;
+    return done === 0 ? [] : `${at === 0 ? counted(done, 'paper') : done} ${words}`;
   });
   return found.length === 0 ? '' : `Found ${found.join(', ')}. `;
 }

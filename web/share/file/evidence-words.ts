@@ -1,5 +1,6 @@
 /** What one citation says, in words: what the newer paper takes from the older, how often it mentions it, who says so. */
 import type { FileContents } from '../../../graph/export/html-file.ts';
+import { allOf } from '../../../graph/model/phrasing.ts';
 
 export type Evidence = FileContents['graph']['citations'][number];
 
@@ -22,8 +23,8 @@ export function takesWords({ how, takes }: Pick<Evidence, 'how' | 'takes'>): str
 export function evidenceWords({ mentions, where = [], sources }: Evidence): string {
   const places = [...new Set(where)].filter((place) => place !== 'other');
   const times = mentions === undefined ? '' : `mentioned ${mentions === 1 ? 'once' : `${mentions} times`}`;
-  const at = times !== '' && places.length > 0 ? `, in ${joined(places)}` : '';
-  const said = sources.length === 0 ? '' : `source: ${joined(sources)}`;
+  const at = times !== '' && places.length > 0 ? `, in ${allOf(places)}` : '';
+  const said = sources.length === 0 ? '' : `source: ${allOf(sources)}`;
   return [`${times}${at}`, said].filter(Boolean).join('; ');
 }
 
@@ -45,8 +46,4 @@ export function relativesOf(
   const from = end === 'cited' ? 'citing' : 'cited';
   const all = citations.filter((citation) => citation[from] === id).sort(byWeight);
   return { named: all.slice(0, named), others: all.slice(named) };
-}
-
-function joined(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }

@@ -3,8 +3,9 @@ import { useComputed, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
 import { fold } from '../../../graph/model/folding.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { copyText, saveFile } from '../../panels/tray/hand-over.ts';
-import { calledName, count, factsLine } from '../../state/paper-words.ts';
+import { calledName, factsLine } from '../../state/paper-words.ts';
 import { ThemeSwitch } from '../../theme/theme-switch.tsx';
 import { PaperView } from './paper-view.tsx';
 import { Stage } from './stage.tsx';
@@ -53,7 +54,7 @@ export function Viewer({ contents }: { readonly contents: FileContents }) {
         {opened === undefined ? (
           <>
             <p class="muted" role="status">
-              {count(found.value.length, 'paper')}
+              {counted(found.value.length, 'paper')}
             </p>
             <ul>
               {found.value.map((paper) => (

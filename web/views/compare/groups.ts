@@ -1,6 +1,6 @@
 /** The groups of a comparison in words, and what the picture shows of each. Pure. */
 import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
-import { printNumber } from '../../../graph/model/print-number.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { onlyBeside, restsOn } from '../../../graph/model/reasons-in-words.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
 import type { CompareGroup, CompareItem } from '../../layouts/compare-layout.ts';
@@ -72,8 +72,4 @@ function papersAsItems(papers: readonly Paper[]): ComparedItem[] {
 
 function systemAsItem({ id, name, year, paper }: SystemInUse): ComparedItem {
   return { id, name, year, paper: paper ?? null, isSystem: true };
-}
-
-function counted(count: number, noun: string): string {
-  return `${printNumber(count)} ${noun}${count === 1 ? '' : 's'}`;
 }

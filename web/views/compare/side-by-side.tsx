@@ -1,4 +1,6 @@
 /** Facts of two papers in two columns. Topics have no facts of their own. */
+
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
 import { systemsIn } from './groups.ts';
 
@@ -12,7 +14,7 @@ export function SideBySide({ answer }: { readonly answer: Comparison }) {
   if (first === undefined || second === undefined) return null;
   const builtOn = (part: 'onlyFirst' | 'onlySecond') => {
     const count = systemsIn(answer, part).length + systems.both.length;
-    return `${count} ${count === 1 ? 'system' : 'systems'}`;
+    return counted(count, 'system');
   };
   const rows: readonly (readonly [string, string, string])[] = [
     ['Published', String(first.year ?? 'unknown'), String(second.year ?? 'unknown')],
@@ -54,5 +56,5 @@ function lengthOf({ pages, level }: Paper): string {
 }
 
 function citedBy({ counts: { citations } }: Paper): string {
-  return `${citations} ${citations === 1 ? 'paper' : 'papers'} here`;
+  return `${counted(citations, 'paper')} here`;
 }

@@ -2,6 +2,7 @@
 
 import { haveShortNames, pictureLabel } from '../../../graph/layout/picture-labels.ts';
 import { byExport } from '../../../graph/model/export-files.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import type { Cluster } from '../../api/client.ts';
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
@@ -15,7 +16,6 @@ import { storyOf } from '../../questions/story.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 
 const shownParts = 5;
@@ -51,7 +51,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
       <p class="field-lists">
         {total > 1 && (
           <button type="button" class="link-button" onClick={() => ask('everything')}>
-            All {count(total, 'paper')} as a list
+            All {counted(total, 'paper')} as a list
           </button>
         )}
         {answer.citations.length > 0 && (
@@ -70,7 +70,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
         )}
         {papersRead.value.size > 0 && (
           <button type="button" class="link-button" onClick={() => ask('read')}>
-            {count(papersRead.value.size, 'paper')} that you have read
+            {counted(papersRead.value.size, 'paper')} that you have read
           </button>
         )}
         {shownLists.map(({ title, lists: files }) => (
@@ -114,8 +114,8 @@ function contentsOf({ keyPapers, parts, terms: own }: Cluster): string {
 function whatIsDrawn({ papers, citations }: Answer, total: number, subjects: number): string {
   if (papers.length === 0) return '';
   if (citations.length === 0) {
-    return `${count(total, 'paper')}. Which builds on which is not known yet: add the list again when you are online.`;
+    return `${counted(total, 'paper')}. Which builds on which is not known yet: add the list again when you are online.`;
   }
-  if (subjects < 2) return `${count(total, 'paper')} from left to right by year`;
-  return `${count(total, 'paper')} in ${subjects} clusters. Each has a lane; years run from left to right.`;
+  if (subjects < 2) return `${counted(total, 'paper')} from left to right by year`;
+  return `${counted(total, 'paper')} in ${subjects} clusters. Each has a lane; years run from left to right.`;
 }

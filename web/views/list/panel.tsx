@@ -1,6 +1,7 @@
 /** Papers of a cluster, a collection, a search, the whole field or an answer; or a reading list line by line. */
 
 import { useSignal } from '@preact/signals';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
@@ -21,7 +22,6 @@ import type { ListAnswer } from '../../questions/load-list.ts';
 import { mostCitedOf } from '../../questions/most-cited.ts';
 import { planOf } from '../../questions/plan.ts';
 import { storyOf } from '../../questions/story.ts';
-import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { whyInTree } from '../../state/why-shown.ts';
 import { OtherLists } from './other-lists.tsx';
@@ -85,7 +85,7 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
       {readingList !== null && <ReadingList list={readingList} hasLines={isByLine} />}
       {answer.files !== undefined && (
         <details>
-          <summary>{count(answer.files.length, 'file')}</summary>
+          <summary>{counted(answer.files.length, 'file')}</summary>
           <p class="field-lists">
             {answer.files.map(({ id, title }) => (
               <Ask key={id} to={listOf({ readingList: id }, question.drawn)}>
@@ -112,7 +112,7 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
       )}
       {total > ids.length && (
         <p class="answer-size muted">
-          The {printNumber(ids.length)} most cited of {count(total, 'paper')}.
+          The {printNumber(ids.length)} most cited of {counted(total, 'paper')}.
         </p>
       )}
       {!isByLine && (

@@ -1,12 +1,12 @@
 /** Fetches the papers and citations of a network and lays them out. Loaded on demand, with the layout's library. */
 import { citationsWorldwide } from '../../../graph/model/coverage.ts';
 import { labelOf } from '../../../graph/model/paper-label.ts';
+import { counted } from '../../../graph/model/phrasing.ts';
 import type { Api, Paper } from '../../api/client.ts';
 import { networkLayout } from '../../map/network-layout.ts';
 import type { NetworkAnswer, NetworkQuestion } from '../../questions/network.ts';
 import { type Kinds, kindOf } from '../../state/address.ts';
 import { clusterOfPapers } from '../../state/belonging.ts';
-import { count } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 
 /** The layout takes too long for more. */
@@ -76,7 +76,7 @@ async function papersOf(
 ): Promise<{ readonly name: string; readonly papers: readonly Paper[] }> {
   if (!('ask' in of)) {
     const papers = await api.papers(of, abort);
-    return { name: papers.length === 1 ? labelOf(papers[0]!) : count(papers.length, 'selected paper'), papers };
+    return { name: papers.length === 1 ? labelOf(papers[0]!) : counted(papers.length, 'selected paper'), papers };
   }
   const kind = kindOf(kinds, of.ask);
   const answer = await kind.load(api, of, abort);

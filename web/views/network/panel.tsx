@@ -1,6 +1,7 @@
 /** The papers of a network as a list, with its exports. */
 
 import { useMemo } from 'preact/hooks';
+import { counted } from '../../../graph/model/phrasing.ts';
 import { Download } from '../../panels/copy-bibtex.tsx';
 import { MissingTitles } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
@@ -11,7 +12,6 @@ import { PaperList } from '../../panels/papers/paper-list.tsx';
 import { SelectAll } from '../../panels/papers/select-all.tsx';
 import type { NetworkAnswer, NetworkQuestion } from '../../questions/network.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 
 const formats = ['graphml', 'gexf', 'csv'] as const;
@@ -32,7 +32,7 @@ export function NetworkPanel({ question, answer }: Shown<NetworkQuestion, Networ
       ) : (
         <div class="answer-size muted">
           <p>
-            {answerSize(answer)}, {count(answer.citations.length, 'citation')} among them. <SelectAll />
+            {answerSize(answer)}, {counted(answer.citations.length, 'citation')} among them. <SelectAll />
           </p>
           <p>{provisional(answer)}</p>
           <MissingTitles />

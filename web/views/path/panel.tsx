@@ -17,11 +17,11 @@ import { inTime, type PathQuestion, papersOnWays, pathOf, waysOf } from '../../q
 import { planOf } from '../../questions/plan.ts';
 import { stemmaOf } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { chosenWay } from './chosen-way.ts';
 import { wayName, waysSummary } from './ways-in-words.ts';
 import './path.css';
+import { counted } from '../../../graph/model/phrasing.ts';
 
 export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
   const { actions } = useExplorer();
@@ -99,7 +99,7 @@ function Way({ way, at, answer, labels }: WayProps) {
         }}
       >
         <b dir="auto">{wayName(way, answer, labels)}</b>
-        <span class="muted">{count(way.length, 'paper')}</span>
+        <span class="muted">{counted(way.length, 'paper')}</span>
         {!isChosen && (
           <span class="way-says muted">{last?.takes ?? withPictureLabels(last?.says ?? '', answer.papers)}</span>
         )}

@@ -1,4 +1,6 @@
 /** What the ways between two papers are called, and what they have in common. Text only; pure. */
+
+import { allOf } from '../../../graph/model/phrasing.ts';
 import type { PathsAnswer } from '../../api/client.ts';
 import { waysOf } from '../../questions/path.ts';
 
@@ -20,6 +22,5 @@ export function waysSummary(answer: PathsAnswer, names: Names): string {
 }
 
 function listed(ids: readonly string[], names: Names): string {
-  const all = ids.map((id) => names.get(id)!);
-  return all.length < 2 ? all.join('') : `${all.slice(0, -1).join(', ')} and ${all.at(-1)}`;
+  return allOf(ids.map((id) => names.get(id)!));
 }

@@ -20,6 +20,7 @@ import type { Shown } from '../../state/question.ts';
 import { AddPaper, Choices, useChoice } from './choices.tsx';
 import { inHours, type Material, type PlannedPaper, planProgress, readingPlaces, weeksOf } from './plan-progress.ts';
 import './plan.css';
+import { counted } from '../../../graph/model/phrasing.ts';
 
 export function why({ stages, left }: Plan, id: string): string | null {
   return [...stages.flatMap(({ papers }) => papers), ...left].find(({ paper }) => paper.id === id)?.why ?? null;
@@ -124,8 +125,8 @@ function Sentence({ question, plan }: { readonly question: PlanQuestion; readonl
           label="Weeks"
           value={String(weeks ?? '')}
           options={[
-            ['', weeks === null ? inWeeks(needed) : 'as many weeks as it takes'],
-            ...withOwn(weekChoices, weeks).map((each) => [String(each), inWeeks(each)] as const),
+            ['', weeks === null ? counted(needed, 'week') : 'as many weeks as it takes'],
+            ...withOwn(weekChoices, weeks).map((each) => [String(each), counted(each, 'week')] as const),
           ]}
           choose={(next) => actions.ask({ ...question, weeks: next === '' ? null : Number(next) })}
         />
@@ -144,10 +145,6 @@ function Sentence({ question, plan }: { readonly question: PlanQuestion; readonl
 
 function withOwn(usual: readonly number[], own: number | null): number[] {
   return [...new Set([...usual, ...(own === null ? [] : [own])])].sort((a, b) => a - b);
-}
-
-function inWeeks(weeks: number): string {
-  return weeks === 1 ? '1 week' : `${weeks} weeks`;
 }
 
 /** Nothing is left out in silence. */

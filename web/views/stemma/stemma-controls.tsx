@@ -1,4 +1,6 @@
 /** The parts of the question that can be changed: toward newer or older papers, how far, which years. */
+
+import { counted } from '../../../graph/model/phrasing.ts';
 import { Choice } from '../../panels/choice.tsx';
 import type { StemmaQuestion, Way } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -44,7 +46,7 @@ export function StemmaControls({ question }: { readonly question: StemmaQuestion
 
 function distance(depth: number | 'all'): string {
   if (depth === 'all') return 'Any distance';
-  return depth === 1 ? '1 citation away' : `${depth} citations away`;
+  return `${counted(depth, 'citation')} away`;
 }
 
 function yearsKey(from: number | null, to: number | null): string {

@@ -1,5 +1,6 @@
 /** The papers of a story in order, and the other stories of the field. */
 
+import { counted } from '../../../graph/model/phrasing.ts';
 import { saidYears } from '../../../graph/model/said-years.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Story } from '../../api/client.ts';
@@ -12,7 +13,6 @@ import { WideList } from '../../panels/papers/wide-list.tsx';
 import { type StoryQuestion, storyName, storyOf } from '../../questions/story.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
-import { count } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { reasonsOf } from './reasons.ts';
 
@@ -41,7 +41,7 @@ export function StoryPanel({ question, answer }: Shown<StoryQuestion, Story>) {
       ) : (
         <>
           <p class="muted">
-            Chosen from {count(answer.among, 'paper')}.{' '}
+            Chosen from {counted(answer.among, 'paper')}.{' '}
             {answer.main.length > 1 &&
               `${answer.main.length} form the main line: the chain of citations that most later work passes through.`}
           </p>

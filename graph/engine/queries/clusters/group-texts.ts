@@ -4,6 +4,7 @@ import type { PaperText } from '../../../lineage/clusters/phrase-candidates.ts';
 import { keywordsIn } from '../../../model/further-fields.ts';
 import { groupBy } from '../../../model/group-by.ts';
 import type { StoredPaper } from '../../../model/paper.ts';
+import { capitalized } from '../../../model/phrasing.ts';
 import { isOrdinaryWord, isTitleCase } from '../../../names/proper-names.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 
@@ -56,7 +57,6 @@ function toText({ title, abstract, print }: StoredPaper): GroupText {
 export function withProperNames(phrase: string, texts: readonly GroupText[]): string {
   const prose = texts.map(({ title, abstract }) => `${isTitleCase(title) ? '' : title}. ${abstract ?? ''}`).join('. ');
   const count = (word: string): number => countMidSentence(prose, word);
-  const capitalized = (word: string): string => word[0]!.toUpperCase() + word.slice(1);
   const named = phrase.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
     const [upper, lower] = [count(capitalized(word)), count(word)];
     const isName = isOrdinaryWord(word) ? upper > 1 + 4 * lower : upper >= lower;

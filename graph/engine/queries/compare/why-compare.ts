@@ -1,5 +1,6 @@
 /** What two subjects have in common, and on which more was built. */
 import type { Comparison } from '../../../answers/comparison.ts';
+import { capitalized } from '../../../model/phrasing.ts';
 
 type Compared = Pick<Comparison, 'of' | 'and' | 'papers' | 'totals' | 'systems'>;
 
@@ -15,7 +16,7 @@ export function comparisonSummary({ of, and, papers, totals, systems }: Compared
     sentences.push('this counts citations: a paper may use a topic without citing its papers');
   return sentences
     .filter((sentence) => sentence !== '')
-    .map((sentence) => `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`)
+    .map((sentence) => `${capitalized(sentence)}.`)
     .join(' ');
 }
 

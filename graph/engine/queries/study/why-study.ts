@@ -6,6 +6,7 @@ import { isConsulted } from '../../../lineage/study/study-order.ts';
 import type { Topic } from '../../../lineage/topics/topic.ts';
 import type { Citation } from '../../../model/citation.ts';
 import { labelOf } from '../../../model/paper-label.ts';
+import { printNumber } from '../../../model/print-number.ts';
 import { summaryInWords } from '../../../model/summary.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { NumberedPapers } from '../../papers/numbered-papers.ts';
@@ -89,13 +90,12 @@ export class StudyReasons {
     if (this.#takenByGoal.has(id)) {
       return `Cited by ${labelOf(this.#goal!)}${citations > 1 ? `, and by ${others(citations - 1)} in this graph` : ''}`;
     }
-    if (citations > 1 && citations >= worldwide)
-      return `Cited by ${citations.toLocaleString('en')} papers of this graph`;
+    if (citations > 1 && citations >= worldwide) return `Cited by ${printNumber(citations)} papers of this graph`;
     if (this.#goal !== null && worldwide <= 1) return `Close to ${labelOf(this.#goal)} in the citation graph`;
-    return worldwide > 1 ? `Cited ${worldwide.toLocaleString('en')} times worldwide` : 'On the subject of this plan';
+    return worldwide > 1 ? `Cited ${printNumber(worldwide)} times worldwide` : 'On the subject of this plan';
   }
 }
 
 function others(count: number): string {
-  return count === 1 ? 'another' : `${count.toLocaleString('en')} others`;
+  return count === 1 ? 'another' : `${printNumber(count)} others`;
 }
