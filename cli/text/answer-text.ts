@@ -18,6 +18,7 @@ import {
   treeCount,
 } from '../../graph/index.ts';
 import { haveShortNames, opensWithThemes, starsTell } from '../../graph/layout/picture-labels.ts';
+import { distinctBy } from '../../graph/model/arrays.ts';
 import { quoteInWords } from '../../graph/model/citation.ts';
 import { citersHere, referencesHere } from '../../graph/model/coverage.ts';
 import { marksOf } from '../../graph/model/paper-label.ts';
@@ -195,7 +196,8 @@ function lineageInWords(
 }
 
 function authorsInWords({ items }: AuthorsAnswer): string {
-  const labels = labelsOf([...new Map(items.flatMap(({ papers }) => papers.map((each) => [each.id, each]))).values()]);
+  const named = items.flatMap(({ papers }) => papers);
+  const labels = labelsOf(distinctBy(named, ({ id }) => id));
   return aligned(
     items.map(({ name, papers }) => [
       name,

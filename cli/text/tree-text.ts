@@ -14,6 +14,7 @@ import {
   textSpacing,
   withStrengths,
 } from '../../graph/layout/stemma-rows.ts';
+import { groupBy } from '../../graph/model/group-by.ts';
 import { marksOf } from '../../graph/model/paper-label.ts';
 
 export function drawTree(answer: StemmaAnswer, columns: number): string {
@@ -115,8 +116,7 @@ export function drawOutline(answer: StemmaAnswer): string {
   const { roots, papers } = answer;
   const weights = paperWeights(papers, withStrengths(answer));
   const ranks = branchRanks(papers.map(({ paper: { id }, parent }) => ({ id, parent, weight: weights.get(id) })));
-  const children = new Map<string | null, StemmaAnswer['papers'][number][]>();
-  for (const each of papers) children.set(each.parent, [...(children.get(each.parent) ?? []), each]);
+  const children = groupBy(papers, (each) => each.parent);
   for (const group of children.values())
     group.sort((a, b) => ranks.get(b.paper.id)! - ranks.get(a.paper.id)! || byYear(a, b));
   const hasStars = starsTell([...roots, ...papers]);

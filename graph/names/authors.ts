@@ -3,6 +3,7 @@
  * to the one who wrote with the same people. The same for the same papers in any order.
  */
 
+import { groupBy, tally } from '../model/group-by.ts';
 import { withoutOthers } from '../model/name-parts.ts';
 import type { StoredPaper } from '../model/paper.ts';
 import { authorKey, couldBeOne, isPerson, isTelling, type NameParts, oddityOf, partsOf } from './author-names.ts';
@@ -37,13 +38,7 @@ export function authorshipsOf({ id, authors }: Pick<StoredPaper, 'id' | 'authors
 /** The authors of all papers given. To know who wrote one of them, give all papers on which a name has the same key. */
 export function authorsOf(authorships: Iterable<Authorship>): Author[] {
   const names = new Names();
-  const groups = new Map<string, Authorship[]>();
-  for (const authorship of authorships) {
-    const key = authorKey(names.partsOf(authorship.name));
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [authorship]);
-    else group.push(authorship);
-  }
+  const groups = groupBy(authorships, (authorship) => authorKey(names.partsOf(authorship.name)));
   return [...groups].flatMap(([key, group]) =>
     new Group(group, names).people().map((person) => ({ key, ...names.spellingsOf(person) })),
   );
@@ -62,8 +57,7 @@ class Names {
   }
 
   spellingsOf({ written, given }: Person): Pick<Author, 'name' | 'names' | 'written'> {
-    const counts = new Map<string, number>();
-    for (const { name } of written) counts.set(name, (counts.get(name) ?? 0) + 1);
+    const counts = tally(written.map(({ name }) => name));
     const ranked = [...counts].map(([name, count]) => ({ name, count, oddity: oddityOf(name, this.partsOf(name)) }));
     ranked.sort((a, b) => a.oddity - b.oddity || b.count - a.count || (a.name < b.name ? -1 : 1));
     const names = new Set([...ranked.map(({ name }) => name), ...given.map(({ name }) => name)]);

@@ -1,5 +1,6 @@
 /** What to offer for a text that is not answered: why, the likeliest questions that can be answered, and words to search for. */
 import type { Question } from '../answers/question.ts';
+import { distinctBy } from '../model/arrays.ts';
 import { fold } from '../model/folding.ts';
 import { shorten } from '../model/shorten.ts';
 import { type Ask, buildQuestion } from './build-question.ts';
@@ -80,7 +81,5 @@ function wordsToSearch(words: readonly Word[], { model }: Reader): string {
 }
 
 export function distinct(questions: readonly Question[]): Question[] {
-  return [
-    ...new Map(questions.map((question) => [JSON.stringify(Object.entries(question).sort()), question])).values(),
-  ];
+  return distinctBy(questions, (question) => JSON.stringify(Object.entries(question).sort()));
 }

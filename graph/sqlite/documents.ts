@@ -1,4 +1,6 @@
 /** Objects and id lists as JSON text, the form in which they pass into SQL. */
+
+import { chunks } from '../model/arrays.ts';
 import { type Connection, isStorable, type SqlValue } from './connection.ts';
 
 /** The same text for the same content, whatever the order of properties. Undefined properties are left out. */
@@ -35,10 +37,6 @@ export function idList(ids: readonly string[]): string {
   const list = JSON.stringify(all);
   // JSON escapes what cannot be stored.
   return list.includes('\\u') ? JSON.stringify(all.filter(isStorable)) : list;
-}
-
-export function* chunks<T>(items: readonly T[], size: number): Generator<readonly T[]> {
-  for (let start = 0; start < items.length; start += size) yield items.slice(start, start + size);
 }
 
 /** The objects of rows that hold one JSON text each; nothing for a key that no row can have. */

@@ -4,13 +4,13 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { knownSystems } from '../../graph/engine/names/known-systems.ts';
+import { chunks } from '../../graph/model/arrays.ts';
 import { isStemmaError, StemmaError } from '../../graph/model/errors.ts';
 import type { Additions, GraphChanges, GraphStore } from '../../graph/store/graph-store.ts';
 import type { Changes } from '../library/change-notes.ts';
 import type { Library } from '../library/library.ts';
 import type { Stores } from '../library/stores.ts';
 import { type OnIngestEvent, stageProgress } from '../progress.ts';
-import { inParts } from './in-parts.ts';
 import { changedLines, listContents } from './list-contents.ts';
 import { mergeStale } from './merge-stale.ts';
 
@@ -152,7 +152,7 @@ class Following {
     const papers = new Set<string>();
     for await (const page of this.#graph.allPapers()) for (const { id } of page) papers.add(id);
     for (const id of additions.papers) papers.delete(id);
-    const moves = [...inParts(papers, batchSize)].flatMap((part) =>
+    const moves = [...chunks(papers, batchSize)].flatMap((part) =>
       [...this.#library.papers.find(part)].flatMap(([from, { id }]) => (from === id ? [] : { from, to: id })),
     );
     for (const id of this.#library.papers.allIds()) papers.add(id);
@@ -164,13 +164,13 @@ class Following {
   async #write(ids: () => Iterable<string>, total: number, { isEmpty = false } = {}): Promise<void> {
     let done = 0;
     const gone = new Set<string>();
-    for (const part of inParts(ids(), batchSize)) {
+    for (const part of chunks(ids(), batchSize)) {
       const described = this.#library.papers.described(part);
       for (const id of described.gone) gone.add(id);
       await this.#apply({ removePapers: described.gone, papers: described.papers });
       this.#onProgress((done += part.length), 2 * total);
     }
-    for (const part of inParts(ids(), batchSize)) {
+    for (const part of chunks(ids(), batchSize)) {
       const whole = part.filter((id) => !gone.has(id));
       await this.#apply({ whole: isEmpty ? [] : whole, ...this.#library.papers.connected(whole) });
       this.#onProgress((done += part.length), 2 * total);

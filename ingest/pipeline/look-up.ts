@@ -1,4 +1,6 @@
 /** Finding what lists mean: in the sources at hand, then in those behind the network. */
+
+import { addTo } from '../../graph/model/group-by.ts';
 import type { SourceRecord, SourceReference } from '../evidence.ts';
 import type { ListDecisions } from '../library/decisions/decisions.ts';
 import type { OnIngestEvent } from '../progress.ts';
@@ -93,7 +95,7 @@ export async function matchLocally(
           for (const key of [contradicted ?? [], id ?? []].flat()) {
             const record = await source.record(key);
             if (record === undefined) continue;
-            known.set(mentions[at]!, [...(known.get(mentions[at]!) ?? []), record]);
+            addTo(known, mentions[at]!, record);
             if (key === id) onFound(item, record);
           }
         }

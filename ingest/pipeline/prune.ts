@@ -5,6 +5,8 @@
  * user saved or wrote a note on stays too.
  * What remains is the library that the remaining evidence gives, as if the rest had never come.
  */
+
+import { addTo } from '../../graph/model/group-by.ts';
 import type { StoredPaper } from '../../graph/model/paper.ts';
 import { checkDecided } from '../library/decisions/decisions-check.ts';
 import type { Library } from '../library/library.ts';
@@ -124,9 +126,7 @@ function reachedFrom(
   const cites = new Map<number, number[]>();
   const reached = new Set(roots);
   for (const [citing, cited] of citations) {
-    const known = cites.get(citing);
-    if (known === undefined) cites.set(citing, [cited]);
-    else known.push(cited);
+    addTo(cites, citing, cited);
     if (works.has(cited)) reached.add(citing);
   }
   // Only what roots stand on is followed, not what else a citing paper cites.

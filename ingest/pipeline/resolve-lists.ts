@@ -1,4 +1,6 @@
 /** What became of every entry of a list, against the library. */
+
+import { distinctBy } from '../../graph/model/arrays.ts';
 import { parseIdentifier } from '../../graph/model/identifiers.ts';
 import type { StoredEntry } from '../../graph/model/reading-list.ts';
 import type { PlacedDecisions } from '../library/decisions/decisions-place.ts';
@@ -143,7 +145,7 @@ function withSearched(entry: StoredEntry, searched: SearchedItem = { candidates:
   const evidence = { ...entry.evidence, ...(tries.length === 0 ? {} : { tries }) };
   if (searched.candidates.length === 0) return { ...entry, evidence };
   const all = [...evidence.candidates, ...searched.candidates];
-  const candidates = [...new Map(all.map((candidate) => [candidate.id, candidate])).values()].slice(0, 8);
+  const candidates = distinctBy(all, ({ id }) => id).slice(0, 8);
   const rule = entry.status === 'ambiguous' ? evidence.rule : 'similar-title';
   return { ...entry, status: 'ambiguous', evidence: { ...evidence, rule, candidates } };
 }

@@ -1,4 +1,6 @@
 /** What asking a source takes, before it is asked: from the very requests that it would send. */
+
+import { tally } from '../../graph/model/group-by.ts';
 import type { ApiRequest } from './http/api-request.ts';
 import type { HostPolicy } from './http/host-policy.ts';
 import type { LookUpKey } from './look-up-key.ts';
@@ -31,8 +33,7 @@ export interface SourcePlanner {
 }
 
 export function plannedAsking(requests: readonly ApiRequest[], { kinds }: HostPolicy): PlannedAsking {
-  const counts = new Map<string, number>();
-  for (const { kind } of requests) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  const counts = tally(requests.map(({ kind }) => kind));
   const seconds = [...counts].map(([kind, count]) => count / (kinds[kind]?.perSecond ?? 1));
   return {
     requests: requests.length,

@@ -4,6 +4,7 @@
  */
 import PQueue from 'p-queue';
 import { StemmaError, shorten } from '../../graph/index.ts';
+import { distinctBy } from '../../graph/model/arrays.ts';
 import type { TopicMeaning } from '../../graph/model/topic.ts';
 import type { IngestEvent, IngestStage, LineProgress, OnIngestEvent } from '../../ingest/index.ts';
 
@@ -203,7 +204,7 @@ export function isEnded(status: JobStatus): boolean {
 }
 
 function withLines(known: readonly LineProgress[], told: readonly LineProgress[]): readonly LineProgress[] {
-  return [...new Map([...known, ...told].map((line) => [line.key, line])).values()];
+  return distinctBy([...known, ...told], ({ key }) => key);
 }
 
 function withStage(

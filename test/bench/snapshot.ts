@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
 import { createGunzip, createGzip } from 'node:zlib';
-import { inParts } from '../../ingest/pipeline/in-parts.ts';
 import { commandCost } from './command-cost.ts';
 import { doiOfWork, fieldKeyword, madeWorks } from './data/made-snapshot.ts';
 
@@ -32,7 +31,7 @@ async function makePart(from: number): Promise<string> {
   if (existsSync(part)) return part;
   console.error(`Making works from ${from.toLocaleString('en')}, once.`);
   function* text() {
-    for (const lines of inParts(madeWorks(from, Math.min(from + worksOfPart, works), works), 200)) yield lines.join('');
+    for (const lines of chunks(madeWorks(from, Math.min(from + worksOfPart, works), works), 200)) yield lines.join('');
   }
   await pipeline(text, createGzip({ level: 1, chunkSize }), createWriteStream(`${part}.tmp`));
   await rename(`${part}.tmp`, part);

@@ -1,5 +1,6 @@
 /** What the page asks of the server while papers are added: lists sent, their jobs watched, their open lines settled. */
 import type { Answer } from '../../graph/answers/answer.ts';
+import { distinctBy } from '../../graph/model/arrays.ts';
 import type { newListBody, runningJob } from '../../server/schemas/jobs.ts';
 import type { decided, decisionBody, reviewPage } from '../../server/schemas/review.ts';
 import type { ListWithEntries } from './client.ts';
@@ -119,5 +120,5 @@ export function isOver({ status }: Pick<RunningJob, 'status'>): boolean {
 }
 
 function withLines(known: readonly AddedLine[], told: readonly AddedLine[]): AddedLine[] {
-  return [...new Map([...known, ...told].map((line) => [line.key, line])).values()];
+  return distinctBy([...known, ...told], ({ key }) => key);
 }

@@ -3,6 +3,8 @@
  * right where there is room: the most cited first. Marks are as large as lets all papers fit the stage.
  * Pure: same input, same picture.
  */
+
+import { addTo, groupBy, tally } from '../../graph/model/group-by.ts';
 import { type LanePaper, placeInLane, rowsForMarks, rowsForNames } from './lane-grid.ts';
 import type { Lane, PlacedNode, Scene, StageSize } from './scene.ts';
 import { type YearCells, yearCells } from './year-cells.ts';
@@ -110,14 +112,8 @@ export function fieldLayout(papers: readonly FieldPaper[], links: readonly Field
 
 /** Clusters by number, papers of none last; in each the most cited first. */
 export function lanesOf<T extends FieldPaper>(papers: readonly T[]): FieldLane<T>[] {
-  const byCluster = new Map<number | null, T[]>();
-  for (const paper of papers) {
-    if (paper.year === null) continue;
-    const lane = byCluster.get(paper.cluster);
-    if (lane === undefined) byCluster.set(paper.cluster, [paper]);
-    else lane.push(paper);
-  }
-  const lanes = [...byCluster].map(([cluster, own]) => ({
+  const dated = papers.filter(({ year }) => year !== null);
+  const lanes = [...groupBy(dated, ({ cluster }) => cluster)].map(([cluster, own]) => ({
     cluster,
     papers: own.sort(
       (a, b) =>
@@ -152,8 +148,7 @@ function* crowdedCells(): Generator<Cell> {
 }
 
 function gridWith(lanes: readonly FieldLane[], { width, height }: Cell, options: FieldOptions): Grid {
-  const counts = new Map<number, number>();
-  for (const { papers } of lanes) for (const { year } of papers) counts.set(year!, (counts.get(year!) ?? 0) + 1);
+  const counts = tally(lanes.flatMap(({ papers }) => papers.map(({ year }) => year!)));
   const cells = yearCells(counts, { left: marginLeft, right: options.width - marginRight, cell: width });
   const yearAt = new Map(cells.years.map(({ year }, at) => [year, at]));
   const spill = Math.ceil(labelHeight / height) - 1;
@@ -202,14 +197,9 @@ function radii(lanes: readonly FieldLane[], cell: number): (citations: number) =
 
 function linkedPapers(links: readonly FieldLink[]): (id: string) => readonly string[] {
   const linked = new Map<string, string[]>();
-  const add = (id: string, other: string) => {
-    const own = linked.get(id);
-    if (own === undefined) linked.set(id, [other]);
-    else own.push(other);
-  };
   for (const { citing, cited } of links) {
-    add(citing, cited);
-    add(cited, citing);
+    addTo(linked, citing, cited);
+    addTo(linked, cited, citing);
   }
   return (id) => linked.get(id) ?? [];
 }

@@ -1,3 +1,5 @@
+import { addTo } from '../../graph/model/group-by.ts';
+
 /** Keeps boxes from overlapping: which stretch of a vertical line is still free, and taking it. */
 export interface Box {
   readonly left: number;
@@ -42,11 +44,7 @@ export class FreePlaces {
   }
 
   take(box: Box): void {
-    for (let bucket = bucketOf(box.left); bucket <= bucketOf(box.right); bucket++) {
-      const boxes = this.#buckets.get(bucket);
-      if (boxes === undefined) this.#buckets.set(bucket, [box]);
-      else boxes.push(box);
-    }
+    for (let bucket = bucketOf(box.left); bucket <= bucketOf(box.right); bucket++) addTo(this.#buckets, bucket, box);
     this.#top = Math.min(this.#top, box.top);
     this.#bottom = Math.max(this.#bottom, box.bottom);
   }

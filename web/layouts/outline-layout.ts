@@ -4,6 +4,7 @@
  * their root, so that they cannot be taken for papers that build on it.
  */
 import { branchRanks } from '../../graph/layout/stemma-rows.ts';
+import { groupBy } from '../../graph/model/group-by.ts';
 import type { PlacedNode, Scene } from './scene.ts';
 import { linesOf, type StemmaInput, stemmaRadius } from './stemma-layout.ts';
 
@@ -60,13 +61,9 @@ function withOlderAbove(rows: readonly Row[]): readonly Row[] {
 /** Each paper comes before all that hang from it. @param by the order of siblings */
 export function inOutlineOrder(papers: readonly StemmaInput[], by: 'weight' | 'year' = 'weight'): Row[] {
   const ids = new Set(papers.map(({ id }) => id));
-  const children = new Map<string | null, StemmaInput[]>();
-  for (const paper of papers) {
-    const parent = paper.side !== 'root' && paper.parent !== null && ids.has(paper.parent) ? paper.parent : null;
-    const siblings = children.get(parent);
-    if (siblings === undefined) children.set(parent, [paper]);
-    else siblings.push(paper);
-  }
+  const children = groupBy(papers, (paper) =>
+    paper.side !== 'root' && paper.parent !== null && ids.has(paper.parent) ? paper.parent : null,
+  );
   const ranks = branchRanks(papers);
   const byPlace = (a: StemmaInput, b: StemmaInput) =>
     sideRank[a.side] - sideRank[b.side] || (by === 'weight' ? ranks.get(b.id)! - ranks.get(a.id)! : 0) || byYear(a, b);

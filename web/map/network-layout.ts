@@ -5,6 +5,7 @@
  */
 import cytoscape from 'cytoscape';
 import fcose, { type FcoseLayoutOptions } from 'cytoscape-fcose';
+import { addTo } from '../../graph/model/group-by.ts';
 import type { Point } from '../layouts/rounded-path.ts';
 
 cytoscape.use(fcose);
@@ -100,7 +101,7 @@ function springsOf(papers: readonly NetworkPaper[], neighbours: Neighbours): (re
 /** Gives each cluster a sector of a disc, next to the cluster that it cites most. Well-linked papers start near the centre. */
 function byCluster(papers: readonly NetworkPaper[], neighbours: Neighbours): Places {
   const clusters = new Map<number | undefined, string[]>();
-  for (const { id, cluster } of papers) clusters.set(cluster, [...(clusters.get(cluster) ?? []), id]);
+  for (const { id, cluster } of papers) addTo(clusters, cluster, id);
   const left = [...clusters.values()].sort((a, b) => b.length - a.length);
   const places = new Map<string, Point>();
   for (let members = left.shift(); members !== undefined; members = left.shift()) {

@@ -1,4 +1,6 @@
 /** Two papers or topics beside each other. */
+
+import { distinctBy } from '../../graph/model/arrays.ts';
 import type { Api, Comparison, Paper, SaidQuestion } from '../api/client.ts';
 import type { Answer } from '../state/answer.ts';
 import { subjectName } from '../state/paper-words.ts';
@@ -91,5 +93,5 @@ function nameOf({ papers, text }: Comparison['of']): string {
 
 function papersOf(answer: Comparison): Paper[] {
   const all = [...answer.papers, ...parts.flatMap((part) => answer[part].slice(0, shownInPicture))];
-  return [...new Map(all.map((paper) => [paper.id, paper])).values()];
+  return distinctBy(all, ({ id }) => id);
 }

@@ -2,6 +2,8 @@
  * Two family trees as one: what is newer than some papers and what is older. A paper between two roots is in both trees; it
  * stays in that of the newer ones, and what hung from it among the older ones is hung elsewhere.
  */
+
+import { addTo } from '../../graph/model/group-by.ts';
 import type { AnswerCitation, AnswerPaper } from '../state/answer.ts';
 
 /**
@@ -23,7 +25,7 @@ export function joinedTrees(
   const mayHold = (id: string) => roots.has(id) || years.has(id);
   const citersOf = new Map<string, string[]>();
   for (const { citing, cited } of citations) {
-    if (mayHold(citing)) citersOf.set(cited, [...(citersOf.get(cited) ?? []), citing]);
+    if (mayHold(citing)) addTo(citersOf, cited, citing);
   }
   const rehung = older.map((item) => {
     const { parent, paper } = item;

@@ -1,5 +1,6 @@
 /** Where the papers of a list come from: one shape for subjects, reading lists and answers to questions in words. */
 
+import { distinctBy } from '../../graph/model/arrays.ts';
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { byExport } from '../../graph/model/export-files.ts';
 import { summaryInList } from '../../graph/model/summary.ts';
@@ -122,7 +123,7 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
 
 function papersIn(lists: readonly ListWithEntries[]): Paper[] {
   const papers = lists.flatMap(({ items }) => items).flatMap(({ paper, papers: several }) => several ?? paper ?? []);
-  return [...new Map(papers.map((paper) => [paper.id, paper])).values()];
+  return distinctBy(papers, ({ id }) => id);
 }
 
 function besideEachOther({ first, second, shared, onlyFirst, onlySecond, neither }: ComparedLists): PaperGroups {

@@ -1,5 +1,6 @@
 /** What became of the lines of a list that is being added, in the groups in which a person wants to see them. Pure. */
 
+import { distinctBy } from '../../graph/model/arrays.ts';
 import { printNumber } from '../../graph/model/print-number.ts';
 import type { AddedLine, Candidate, JobReport, NewList, ReviewItem, RunningJob } from '../api/adding-client.ts';
 import type { Entry, Paper } from '../api/client.ts';
@@ -55,7 +56,7 @@ export function groupsOf({ given, job, read, rejected }: AddedList): LineGroups 
     open: open
       .map((entry) => ({ entry, candidates: candidatesOf(entry) }))
       .filter(({ candidates }) => candidates.length > 0),
-    found: [...new Map(found.map((each) => [each.paper.id, each])).values()],
+    found: distinctBy(found, (each) => each.paper.id),
     missing: open.filter((entry) => candidatesOf(entry).length === 0),
     others: entries.filter(({ status }) => status === 'not-a-paper'),
   };

@@ -1,4 +1,6 @@
 /** Names a field after its papers, where a file's name says nothing: "savedrecs", "export (3)". Pure. */
+
+import { addCount } from '../../graph/model/group-by.ts';
 import { stopWords } from '../../graph/model/words.ts';
 import { type AddedList, groupsOf } from './added-lines.ts';
 
@@ -25,8 +27,7 @@ export function commonPhrase(titles: readonly string[]): string | undefined {
     const telling = phrases.filter((phrase) =>
       phrase.every((word) => !stopWords.has(word) && !/^(?:based|.|\d+)$/.test(word)),
     );
-    for (const phrase of new Set(telling.map((each) => each.join(' '))))
-      counts.set(phrase, (counts.get(phrase) ?? 0) + 1);
+    for (const phrase of new Set(telling.map((each) => each.join(' ')))) addCount(counts, phrase);
   }
   const score = ([phrase, count]: [string, number]) => count * weights[phrase.split(' ').length - 1]!;
   return [...counts].filter(([, count]) => count > 1).sort((a, b) => score(b) - score(a))[0]?.[0];

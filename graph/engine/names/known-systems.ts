@@ -1,6 +1,7 @@
 /** The systems that come with Stemma, their papers under the ids that they have in this graph. */
 
 import { papersWithWords, type WordIndex } from '../../lineage/facts/title-words.ts';
+import { tally } from '../../model/group-by.ts';
 import type { System } from '../../model/system.ts';
 import { distinctWords } from '../../model/words.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
@@ -44,11 +45,5 @@ export async function knownSystems(
 /** How many systems were built on each paper, or on the system that it describes, by id. */
 export function systemsByPaper(systems: readonly System[]): ReadonlyMap<string, number> {
   const described = new Map(systems.flatMap(({ id, paper }) => (paper === undefined ? [] : [[id, paper] as const])));
-  const counts = new Map<string, number>();
-  for (const { from } of systems) {
-    for (const paper of new Set(from.map(({ to }) => described.get(to) ?? to))) {
-      counts.set(paper, (counts.get(paper) ?? 0) + 1);
-    }
-  }
-  return counts;
+  return tally(systems.flatMap(({ from }) => [...new Set(from.map(({ to }) => described.get(to) ?? to))]));
 }

@@ -17,6 +17,7 @@ import {
 } from '../../lineage/facts/name-index.ts';
 import { carriedTopic, mostOfTopic } from '../../lineage/similarity/carried-topic.ts';
 import { fold } from '../../model/folding.ts';
+import { addTo } from '../../model/group-by.ts';
 import type { System } from '../../model/system.ts';
 import { allowedErrors } from '../../questions/spelling.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
@@ -90,7 +91,7 @@ export class NamedThings {
   #add(thing: NamedThing): void {
     const key = nameKey(thing.name);
     if (key === '') return;
-    this.#others.set(key, [...(this.#others.get(key) ?? []), thing]);
+    addTo(this.#others, key, thing);
     this.#otherNames.add(fold(thing.name));
   }
 

@@ -1,5 +1,6 @@
 /** Finds single papers by identifier, label and title, and gives each a name that leads back to it. */
 import type { Subject } from '../../answers/study.ts';
+import { distinctBy } from '../../model/arrays.ts';
 import { fold, searchWords } from '../../model/folding.ts';
 import { parseIdentifier } from '../../model/identifiers.ts';
 import { plainNamesOf, readableTitle } from '../../model/paper-label.ts';
@@ -92,7 +93,11 @@ export class PaperMeanings {
     const starts = contentWords(fold(text)).map((word) => word.slice(0, keptLetters));
     const shortened = looksLikeTitle(text) && starts.length > 1 ? await this.withWords(starts.slice(0, 2)) : [];
     const found = [...(await this.withWords(searchWords(text))), ...shortened, ...begun];
-    return papersTitled(text, [...new Map(found.map((paper) => [paper.id, paper])).values()], begun);
+    return papersTitled(
+      text,
+      distinctBy(found, ({ id }) => id),
+      begun,
+    );
   }
 
   /** By how much the text weighs more as a topic than as the title of these papers; undefined if it is no topic. */

@@ -1,5 +1,6 @@
 /** Finds the papers that reading lists name, once for each loaded graph and state of the lists. */
 import type { Plan } from '../../answers/study.ts';
+import { distinctBy } from '../../model/arrays.ts';
 import { groupBy } from '../../model/group-by.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
@@ -23,7 +24,7 @@ export async function listedPapers(store: GraphStore, loaded: LoadedGraph): Prom
 /** Returns the links that appear under a paper in the reading lists: the easier article, the talk. */
 export async function companionsOf(store: GraphStore, loaded: LoadedGraph, paper: number): Promise<Companion[]> {
   const links = (await readListed(store, loaded)).companions.get(paper) ?? [];
-  return [...new Map(links.map((link) => [link.url, link])).values()];
+  return distinctBy(links, ({ url }) => url);
 }
 
 async function readListed(store: GraphStore, loaded: LoadedGraph): Promise<Listed> {

@@ -1,6 +1,7 @@
 /** Which systems were built on a subject, directly and through others (toward newer). */
 import type { SystemsAnswer } from '../../answers/comparison.ts';
 import type { Subject } from '../../answers/study.ts';
+import { distinctBy } from '../../model/arrays.ts';
 import { labelOf } from '../../model/paper-label.ts';
 import type { System } from '../../model/system.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
@@ -64,6 +65,6 @@ export async function systemsBuiltOn(
         ? null
         : { ...itself, from: itself.from.map((link) => ({ ...link, name: nameOf(link.to) })) },
     items,
-    completeness: completenessOf([...new Map([...papers.values()].map((paper) => [paper.id, paper])).values()]),
+    completeness: completenessOf(distinctBy([...papers.values()], ({ id }) => id)),
   };
 }

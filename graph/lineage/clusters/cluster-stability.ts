@@ -3,6 +3,8 @@
  *
  * Source: adjusted Rand index, Hubert, Arabie, "Comparing partitions", 1985.
  */
+
+import { addCount } from '../../model/group-by.ts';
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { type Clustering, type LeidenOptions, leidenOnNetwork } from './leiden.ts';
 import { toClusterNetwork } from './leiden-network.ts';
@@ -76,9 +78,9 @@ function cells(
   for (let i = 0; i < a.length; i++) {
     const [groupA, groupB] = [a[i]!, b[i]!];
     const key = groupA * (a.length + 1) + groupB;
-    counts.set(key, (counts.get(key) ?? 0) + 1);
-    sizesA.set(groupA, (sizesA.get(groupA) ?? 0) + 1);
-    sizesB.set(groupB, (sizesB.get(groupB) ?? 0) + 1);
+    addCount(counts, key);
+    addCount(sizesA, groupA);
+    addCount(sizesB, groupB);
   }
   return counts;
 }

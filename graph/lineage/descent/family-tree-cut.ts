@@ -2,6 +2,8 @@
  * A family tree too large to draw, cut to the papers that surely come from its root and on which much of the answer rests. What
  * hangs from a paper that only names the root in passing goes first.
  */
+
+import { addCount } from '../../model/group-by.ts';
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { referencesAmong } from '../arrays/lineage-dag.ts';
 import { compareByAge } from '../arrays/ranked-papers.ts';
@@ -58,7 +60,7 @@ export function cutTree(
     while (at !== null && parentOf.has(at) && !kept.has(at)) at = parentOf.get(at)!;
     if (at === null) continue;
     if (opened.has(at)) shown.add(paper);
-    else hidden.set(at, (hidden.get(at) ?? 0) + 1);
+    else addCount(hidden, at);
   }
   return { papers: tree.filter(({ paper }) => shown.has(paper)), hidden };
 }
@@ -79,8 +81,8 @@ export function worthOf(
   const [all, sure] = [new Map<number, number>(), new Map<number, number>()];
   for (const [citing, references] of referencesAmong(graph, [...certainties.keys()], 'all')) {
     for (const cited of references) {
-      all.set(cited, (all.get(cited) ?? 0) + 1);
-      sure.set(cited, (sure.get(cited) ?? 0) + certainties.get(citing)!);
+      addCount(all, cited);
+      addCount(sure, cited, certainties.get(citing)!);
     }
   }
   const worth = new Map(

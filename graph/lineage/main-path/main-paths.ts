@@ -1,5 +1,6 @@
 /** Puts together what readers get as main paths: the global one, the key routes, and the longest chains. Papers are numbered as in the graph. */
 
+import { firstOfEach } from '../../model/arrays.ts';
 import { graphNumber } from '../arrays/lineage-dag.ts';
 import type { Steps } from '../arrays/steps.ts';
 import { criticalPapers } from './criticality.ts';
@@ -31,7 +32,7 @@ export function* mainPaths(dag: Collection, method: SearchPathMethod, routeCount
   const counts = yield* searchPathCounts(dag, method);
   yield;
   const main = globalMainPath(counts);
-  const routes = distinct(keyRoutes(counts, routeCount, main), ({ papers }) => papers.join());
+  const routes = firstOfEach(keyRoutes(counts, routeCount, main), ({ papers }) => papers.join());
   yield;
   const critical = criticalPapers(counts);
   const inGraph = (papers: ArrayLike<number>) => Array.from(papers, (paper) => graphNumber(dag, paper));
@@ -47,7 +48,7 @@ export function* mainPaths(dag: Collection, method: SearchPathMethod, routeCount
   return {
     main: inGraph(main),
     routes: routes.map(({ key, papers }) => ({ key: citation(key.citing, key.cited), papers: inGraph(papers) })),
-    citations: distinct([...stepsOf(main), ...others], ({ citing, cited }) => `${citing} ${cited}`),
+    citations: firstOfEach([...stepsOf(main), ...others], ({ citing, cited }) => `${citing} ${cited}`),
     critical: { length: critical.longest, papers: inGraph(critical.papers) },
     collection: {
       papers: counts.paperCount,
@@ -55,10 +56,4 @@ export function* mainPaths(dag: Collection, method: SearchPathMethod, routeCount
       log10Paths: Math.max(0, log10Of(counts.total)),
     },
   };
-}
-
-/** Keeps the first item for each key. */
-function distinct<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  const seen = new Set<string>();
-  return items.filter((item) => !seen.has(keyOf(item)) && seen.add(keyOf(item)));
 }

@@ -6,6 +6,8 @@
  * ways, and the words of the titles. What the first pass finds joins the list for a second one. Of the first 20 papers found
  * from ten of a survey, .66 stand in that survey too; with co-citation and coupling .55.
  */
+
+import { addCount } from '../../model/group-by.ts';
 import { type CitationGraph, degreeOf } from '../arrays/citation-graph.ts';
 import { type PaperWeight, type WeightSums, withSums } from '../arrays/weighted-papers.ts';
 import { type WordIndex, wordsOfPaper } from '../facts/title-words.ts';
@@ -107,7 +109,7 @@ function step(graph: CitationGraph, paper: number, weight: number, reached: Weig
 function alikeTitles(graph: CitationGraph, titles: WordIndex, list: readonly PaperWeight[]): number[] {
   const weights = new Map<number, number>();
   for (const [paper, weight] of list) {
-    for (const word of wordsOfPaper(titles, paper)) weights.set(word, (weights.get(word) ?? 0) + weight);
+    for (const word of wordsOfPaper(titles, paper)) addCount(weights, word, weight);
   }
   const most = [...weights].sort((a, b) => b[1] - a[1] || a[0] - b[0]).slice(0, heaviestWords);
   return withSums(graph, (scores) => {

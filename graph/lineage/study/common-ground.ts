@@ -2,6 +2,8 @@
  * What two sets of papers have in common and what only one of them has: their references (toward older papers) or what cites them
  * (toward newer ones). Counted one citation away, so that a reader can check it.
  */
+
+import { addCount } from '../../model/group-by.ts';
 import { type CitationGraph, timesCited, unknownYear } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
 import type { PaperFacts } from '../facts/paper-facts.ts';
@@ -63,9 +65,9 @@ function neighbours(
   const citing = new Map<number, number>();
   for (const paper of papers) {
     for (const other of rowOf(rows, paper)) {
-      citing.set(other, (citing.get(other) ?? 0) + 1);
+      addCount(citing, other);
       const [newer, older] = direction === 'references' ? [paper, other] : [other, paper];
-      found.set(other, (found.get(other) ?? 0) + leanStrength(strength, newer, older));
+      addCount(found, other, leanStrength(strength, newer, older));
     }
   }
   return direction === 'citations' || papers.length === 1 ? found : foundationsAmong(found, citing, papers);

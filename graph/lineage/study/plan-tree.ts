@@ -2,6 +2,8 @@
  * The family tree of a plan: from which paper each of its papers comes, toward older ones. A plan leaves out papers that several of
  * its own come from; the tree needs a few of them to hold together.
  */
+
+import { addCount } from '../../model/group-by.ts';
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
 import { Descent, type DescentScore } from '../descent/descent.ts';
@@ -81,7 +83,7 @@ function mostWanted(
   const heirs = new Map<number, number>();
   for (const paper of papers) {
     const origin = best(scoresOf(paper), () => true);
-    if (origin !== null && !inPlan.has(origin.parent)) heirs.set(origin.parent, (heirs.get(origin.parent) ?? 0) + 1);
+    if (origin !== null && !inPlan.has(origin.parent)) addCount(heirs, origin.parent);
   }
   return [...heirs]
     .filter(([paper, count]) => count >= (familiar.has(paper) ? 1 : leastHeirs))

@@ -5,6 +5,8 @@
  * makes of each reference. Beside: papers that are cited together with it, as the CAP theorem is with Dynamo, which does not
  * cite it.
  */
+
+import { addCount } from '../../model/group-by.ts';
 import { type CitationGraph, citersOf, timesCited, unknownYear } from '../arrays/citation-graph.ts';
 import { rowOf, walkRows } from '../arrays/walk-rows.ts';
 import { type PaperWeight, type WeightSums, withSums } from '../arrays/weighted-papers.ts';
@@ -70,7 +72,7 @@ export function readingNeed(
   const need = new Map<number, number>();
   const add = (part: ReadonlyMap<number, number>) => {
     const most = Math.max(...part.values());
-    for (const [paper, value] of part) need.set(paper, (need.get(paper) ?? 0) + value / most);
+    for (const [paper, value] of part) addCount(need, paper, value / most);
   };
   add(leanOn(graph, facts, goal, known));
   const strengths = new Map(

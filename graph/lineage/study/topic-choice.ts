@@ -1,4 +1,6 @@
 /** Chooses what a teacher would give on a topic: an overview, the founding works, the main developments and one recent paper. */
+
+import { median } from '../../model/arrays.ts';
 import { type CitationGraph, isStub, referencesOf, unknownYear } from '../arrays/citation-graph.ts';
 import { hasRole, isWork, type PaperFacts, renown } from '../facts/paper-facts.ts';
 import { asFoundations, type TopicWork, topicWorks } from '../topics/foundations.ts';
@@ -192,7 +194,7 @@ function bestKnown<T extends TopicWork>(
   const key = ranked.slice(0, papersOfTopic.other);
   if (2 * key.filter(({ paper }) => isStub(graph, paper) && facts.worldwide[paper] === 0).length > key.length)
     return [];
-  const usual = key.map(({ paper }) => renown(graph, facts, paper)).sort((a, b) => a - b)[key.length >> 1] ?? 0;
+  const usual = median(key.map(({ paper }) => renown(graph, facts, paper))) ?? 0;
   const about = ({ paper }: T): number => topic.about.get(paper) ?? 0;
   const scoreOf = (work: T): number => about(work) * renown(graph, facts, work.paper);
   return ranked
@@ -209,7 +211,7 @@ function developmentsAfter<T extends TopicWork>(
   founding: readonly T[],
   ranked: readonly T[],
 ): T[] {
-  const since = founding.map(({ paper }) => years[paper]!).sort((a, b) => a - b)[founding.length >> 1] ?? 0;
+  const since = median(founding.map(({ paper }) => years[paper]!)) ?? 0;
   return ranked
     .filter(({ paper, belonging, citedBy }) => years[paper]! > since && belonging >= minBelonging && citedBy > 1)
     .slice(0, 50)

@@ -2,6 +2,8 @@
  * Ranks the works of a topic by how much more often than chance its papers cite them, toward older ones. A work needs no record:
  * the classics of a field are mostly books, or older than its records.
  */
+
+import { median } from '../../model/arrays.ts';
 import { type CitationGraph, referenceCount, referencesOf, timesCited, unknownYear } from '../arrays/citation-graph.ts';
 import { type PaperWeight, withSums } from '../arrays/weighted-papers.ts';
 import { isWork, type PaperFacts, renown } from '../facts/paper-facts.ts';
@@ -100,7 +102,7 @@ function citedBeyondChance(
 /** Ranks them as foundations: of two works that are cited as often, the older one comes first. */
 export function asFoundations({ years }: CitationGraph, works: readonly TopicWork[]): TopicWork[] {
   const known = works.slice(0, 50).flatMap(({ paper }) => (years[paper] === unknownYear ? [] : years[paper]!));
-  const usual = known.sort((a, b) => a - b)[known.length >> 1] ?? 0;
+  const usual = median(known) ?? 0;
   const age = (paper: number): number =>
     years[paper] === unknownYear ? 0 : Math.max(-maxAge, Math.min(maxAge, usual - years[paper]!));
   return works

@@ -1,4 +1,6 @@
 /** A topic is the papers that speak of it. Their words decide; labels and a concept's sources are further evidence. */
+
+import { addCount } from '../../model/group-by.ts';
 import { type CitationGraph, citersOf, isStub, timesCited } from '../arrays/citation-graph.ts';
 import type { PaperWeight } from '../arrays/weighted-papers.ts';
 import { areCurated, type PaperFacts } from '../facts/paper-facts.ts';
@@ -53,7 +55,7 @@ export function topicOf(
   const needsPartial = !isCurated && complete.length < enoughComplete;
   const near = match.ranked.filter(([paper]) => isComplete(paper) || (needsPartial && match.isNear(paper)));
   const scores = new Map(near.length > 0 || isCurated ? near : match.ranked);
-  const add = (paper: number, weight: number) => scores.set(paper, (scores.get(paper) ?? 0) + weight);
+  const add = (paper: number, weight: number) => addCount(scores, paper, weight);
   for (const paper of sources) add(paper, label.main);
   for (const paper of carried?.papers ?? []) add(paper, carried!.isMainOf(paper) ? label.main : label.other);
   const own = [...new Set([...reallyAbout(match, complete), ...(carried?.papers ?? [])])];

@@ -3,6 +3,8 @@
  * stores them. The file has the length of a JSON header (4 bytes), the header, and then for each classifier its sorted feature
  * hashes (4 bytes each) and one row of weights (1 byte each) per feature. Numbers are little-endian.
  */
+
+import { fnv1a } from '../../model/hash.ts';
 import type { Intent } from '../intents.ts';
 import type { Qualifiers } from '../qualifiers.ts';
 import { isMisspelt } from '../spelling.ts';
@@ -28,9 +30,7 @@ export const weightStep = 1 / 20;
 const speltWords = 1000;
 
 export function hashOf(feature: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < feature.length; at++) hash = Math.imul(hash ^ feature.charCodeAt(at), 0x01000193);
-  return hash >>> 0;
+  return fnv1a(feature) >>> 0;
 }
 
 /** Turns scores into probabilities, in place. */

@@ -1,6 +1,7 @@
 /** Owns turning steps from a frontier, one row a paper, into citations in the order that stores promise. */
 
 import type { Record as Row } from 'neo4j-driver';
+import { firstOfEach } from '../../model/arrays.ts';
 import type { NeighbourDirection } from '../../model/citation.ts';
 import { compareCodePoints } from '../code-points.ts';
 import type { Expansion } from '../graph-store.ts';
@@ -22,11 +23,7 @@ export function cutExpansion(citations: readonly Ends[], limit: number): Expansi
   return { citations: citations.slice(0, limit), truncated: citations.length > limit };
 }
 
-/** People can draw a citation that is there already. Of two with the same ends, which stand together, the first stays. */
+/** Keeps the first of citations between the same papers: users can create a second relationship in Neo4j. */
 export function distinct<T extends { readonly citing: string; readonly cited: string }>(citations: readonly T[]): T[] {
-  const seen = new Set<string>();
-  return citations.filter(({ citing, cited }) => {
-    const ends = `${citing}\n${cited}`;
-    return !seen.has(ends) && seen.add(ends);
-  });
+  return firstOfEach(citations, ({ citing, cited }) => `${citing}\n${cited}`);
 }

@@ -4,6 +4,7 @@
  */
 
 import { int, type Record as Row } from 'neo4j-driver';
+import { chunks } from '../../model/arrays.ts';
 import type { Citation, NeighbourDirection } from '../../model/citation.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import { type ListSummary, summarizeList } from '../../model/reading-list.ts';
@@ -39,7 +40,7 @@ import { textQueries } from './search.ts';
 import { drawAllAuthors } from './write-authors.ts';
 import { decodeLine, decodeList, readList } from './write-lists.ts';
 import { decodeSystem, readSystems } from './write-systems.ts';
-import { chunks } from './writing.ts';
+import { chunkSize } from './writing.ts';
 
 const pageSize = 2000;
 
@@ -243,7 +244,7 @@ class Neo4jStore implements GraphStore {
     });
     const handles = new Set(rows.map(({ handle }) => handle));
     // People can draw a citation twice, and to what is no paper.
-    for (const part of chunks(rows)) {
+    for (const part of chunks(rows, chunkSize)) {
       yield part.map((row) => ({
         ...row,
         year: number(row.year),
@@ -320,7 +321,7 @@ class Neo4jStore implements GraphStore {
 
   async #inChunks(statement: string, ids: readonly string[]): Promise<Row[]> {
     const rows: Row[] = [];
-    for (const part of chunks([...new Set(ids)])) rows.push(...(await this.#rows(statement, { ids: part })));
+    for (const part of chunks(new Set(ids), chunkSize)) rows.push(...(await this.#rows(statement, { ids: part })));
     return rows;
   }
 

@@ -4,13 +4,14 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { int, type Record as Row } from 'neo4j-driver';
+import { chunks } from '../../model/arrays.ts';
 import { withoutOthers } from '../../model/name-parts.ts';
 import type { StoredPaper } from '../../model/paper.ts';
 import { authorKey, partsOf } from '../../names/author-names.ts';
 import { type Author, type Authorship, authorshipsOf, authorsOf } from '../../names/authors.ts';
 import type { Asking } from './connection.ts';
 import { number, type Properties, text, texts } from './properties.ts';
-import { chunks, type Writing } from './writing.ts';
+import { chunkSize, type Writing } from './writing.ts';
 
 const cypher = {
   release: `UNWIND $rows AS id MATCH (:Paper {id: id})<-[r:AUTHORED]-(a:Author)
@@ -71,7 +72,7 @@ export async function drawAllAuthors(connection: Asking, papers: AsyncIterable<r
       authorships.push(...authorshipsOf({ id: row.get('id'), authors: names.map((name) => ({ name })) }));
     }
   }
-  for (const rows of chunks(authorsOf(authorships).map(authorRow))) {
+  for (const rows of chunks(authorsOf(authorships).map(authorRow), chunkSize)) {
     await connection.write((transaction) => transaction.run(cypher.write, { rows }));
   }
 }

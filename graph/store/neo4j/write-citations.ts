@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Citation } from '../../model/citation.ts';
 import { StemmaError } from '../../model/errors.ts';
+import { groupBy } from '../../model/group-by.ts';
 import type { ChangeCounts } from '../graph-store.ts';
 import { asStored, citationProperties, decodeCitation } from './properties.ts';
 import type { Writing } from './writing.ts';
@@ -107,14 +108,10 @@ function put(citations: Citations, citation: Citation): void {
 }
 
 function byCiting(citations: readonly Citation[]) {
-  const papers = new Map<string, { id: string; properties: object }[]>();
-  for (const citation of citations) {
-    const one = { id: citation.cited, properties: citationProperties(citation) };
-    const cited = papers.get(citation.citing);
-    if (cited === undefined) papers.set(citation.citing, [one]);
-    else cited.push(one);
-  }
-  return [...papers].map(([citing, cited]) => ({ citing, cited }));
+  return [...groupBy(citations, ({ citing }) => citing)].map(([citing, own]) => ({
+    citing,
+    cited: own.map((citation) => ({ id: citation.cited, properties: citationProperties(citation) })),
+  }));
 }
 
 async function refuseMissing(writing: Writing, citations: readonly Citation[]): Promise<void> {

@@ -1,6 +1,7 @@
 /** Writing papers, the names that lead to them, and moves from one id to another. */
 import { isDeepStrictEqual } from 'node:util';
 import { StemmaError } from '../../model/errors.ts';
+import { addTo } from '../../model/group-by.ts';
 import type { Alias, StoredPaper } from '../../model/paper.ts';
 import { venueName } from '../../names/venue-names.ts';
 import type { ChangeCounts, GraphChanges } from '../graph-store.ts';
@@ -100,10 +101,7 @@ function papersByVenue(papers: readonly StoredPaper[]) {
   const venues = new Map<string, string[]>();
   for (const { id, venue: given } of papers) {
     const venue = given === null ? null : venueName(given);
-    if (venue === null) continue;
-    const members = venues.get(venue);
-    if (members === undefined) venues.set(venue, [id]);
-    else members.push(id);
+    if (venue !== null) addTo(venues, venue, id);
   }
   return [...venues].map(([venue, members]) => ({ venue, papers: members }));
 }

@@ -1,5 +1,6 @@
 /** Systems and what they come from. A system keeps the ids it refers to, so that it can be linked when their papers come. */
 import { isDeepStrictEqual } from 'node:util';
+import { distinctBy } from '../../model/arrays.ts';
 import type { System, SystemLink, SystemOrigin } from '../../model/system.ts';
 import { asStored, number, oneOf, type Properties, text, texts, whole } from './properties.ts';
 import type { Writing } from './writing.ts';
@@ -25,7 +26,7 @@ const sides = ['available', 'consistent', 'tunable'] as const;
 
 /** All systems are replaced. */
 export async function writeSystems(writing: Writing, systems: readonly System[]): Promise<void> {
-  const latest = [...new Map(systems.map((system) => [system.id, system])).values()];
+  const latest = distinctBy(systems, ({ id }) => id);
   const wanted = latest.sort((a, b) => (a.id < b.id ? -1 : 1));
   const stored = (await writing.run(readSystems)).map((row) => decodeSystem(row.get('system')));
   if (isDeepStrictEqual(stored, asStored(wanted))) return;

@@ -1,13 +1,10 @@
 /** Statements of one write transaction, in batches that a message can carry, and whether anything has changed. */
 import type { ManagedTransaction, Record as Row } from 'neo4j-driver';
+import { chunks } from '../../model/arrays.ts';
 import type { Properties } from './properties.ts';
 
-const chunkSize = 5_000;
-
-/** Consecutive parts of at most 5,000. */
-export function* chunks<T>(rows: readonly T[]): Generator<readonly T[]> {
-  for (let start = 0; start < rows.length; start += chunkSize) yield rows.slice(start, start + chunkSize);
-}
+/** Rows in one statement. */
+export const chunkSize = 5_000;
 
 export class Writing {
   /** Whether papers, their names or citations differ from what they were when the transaction began. */
@@ -28,7 +25,8 @@ export class Writing {
   /** Runs the statement once for each part of `$rows`; not at all for none. */
   async each(statement: string, rows: readonly unknown[]): Promise<Row[]> {
     const found: Row[] = [];
-    for (const part of chunks(rows)) for (const row of await this.run(statement, { rows: part })) found.push(row);
+    for (const part of chunks(rows, chunkSize))
+      for (const row of await this.run(statement, { rows: part })) found.push(row);
     return found;
   }
 

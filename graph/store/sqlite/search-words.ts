@@ -1,5 +1,6 @@
 /** Finds papers by the beginnings of the words in their titles, names, authors and venues. */
 import { searchWords } from '../../model/folding.ts';
+import { addTo } from '../../model/group-by.ts';
 import type { Connection } from '../../sqlite/connection.ts';
 import { idList } from '../../sqlite/documents.ts';
 import { readVersion } from './apply.ts';
@@ -69,6 +70,6 @@ function wholeWords(connection: Connection, beginnings: readonly string[]): Map<
     [idList(beginnings.filter(({ length }) => length > indexedLength))],
   );
   const words = new Map<string, string[]>();
-  for (const [beginning, word] of rows) words.set(beginning, [...(words.get(beginning) ?? []), `"${word}"`]);
+  for (const [beginning, word] of rows) addTo(words, beginning, `"${word}"`);
   return new Map([...words].filter(([, { length }]) => length <= mostWords));
 }

@@ -3,10 +3,12 @@
  * numbers, because a call into the driver costs more than a row. Counts on papers and source sets are kept in step here;
  * `write-influence.ts` writes what is known beyond the sources.
  */
+
+import { chunks } from '../../model/arrays.ts';
 import type { Citation } from '../../model/citation.ts';
 import { StemmaError } from '../../model/errors.ts';
+import { addCount, addTo } from '../../model/group-by.ts';
 import type { Connection } from '../../sqlite/connection.ts';
-import { chunks } from '../../sqlite/documents.ts';
 import { changedInfluence, influenceByPaper, writeInfluence } from './write-influence.ts';
 import { paperNumbers } from './write-papers.ts';
 
@@ -92,11 +94,7 @@ function compare(wanted: References, stored: References | undefined) {
 /** Cited papers by source set, in the order of the table's key. */
 function bySet(references: References): Map<number, number[]> {
   const groups = new Map<number, number[]>();
-  for (const [cited, set] of references) {
-    const group = groups.get(set);
-    if (group === undefined) groups.set(set, [cited]);
-    else group.push(cited);
-  }
+  for (const [cited, set] of references) addTo(groups, set, cited);
   for (const group of groups.values()) group.sort(ascending);
   return groups;
 }
@@ -200,14 +198,14 @@ class CountChanges {
 
   /** Citations of one citing paper that share a source set. */
   add(citing: number, cited: readonly number[], set: number, sign: 1 | -1): void {
-    increase(this.#references, citing, sign * cited.length);
-    increase(this.#sets, set, sign * cited.length);
-    for (const paper of cited) increase(this.#citations, paper, sign);
+    addCount(this.#references, citing, sign * cited.length);
+    addCount(this.#sets, set, sign * cited.length);
+    for (const paper of cited) addCount(this.#citations, paper, sign);
   }
 
   moveSet(from: number, to: number): void {
-    increase(this.#sets, from, -1);
-    increase(this.#sets, to, 1);
+    addCount(this.#sets, from, -1);
+    addCount(this.#sets, to, 1);
   }
 
   write(): void {
@@ -225,8 +223,4 @@ class CountChanges {
       [JSON.stringify(real)],
     );
   }
-}
-
-function increase(counts: Map<number, number>, key: number, by: number): void {
-  counts.set(key, (counts.get(key) ?? 0) + by);
 }

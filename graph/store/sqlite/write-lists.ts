@@ -1,5 +1,6 @@
 /** Writing reading lists and systems, within a transaction that the caller holds. */
 
+import { distinctBy } from '../../model/arrays.ts';
 import { type ListSummary, summarizeList } from '../../model/reading-list.ts';
 import type { System } from '../../model/system.ts';
 import type { Connection } from '../../sqlite/connection.ts';
@@ -68,7 +69,7 @@ const statusCounts = ['scholarly', 'matched', 'ambiguous', 'unresolved', 'notAPa
 
 /** All systems are replaced. */
 export function writeSystems(connection: Connection, systems: readonly System[]): number {
-  const latest = [...new Map(systems.map((system) => [system.id, system])).values()];
+  const latest = distinctBy(systems, ({ id }) => id);
   const wanted = latest.sort((a, b) => (a.id < b.id ? -1 : 1));
   if (canonicalJson(readSystems(connection)) === canonicalJson(wanted)) return 0;
   connection.run('DELETE FROM systems');

@@ -1,9 +1,10 @@
 /** Writing papers and their aliases, within a transaction that the caller holds. */
 
+import { chunks, distinctBy } from '../../model/arrays.ts';
 import { StemmaError } from '../../model/errors.ts';
 import type { Alias, StoredPaper } from '../../model/paper.ts';
 import { type Connection, type SqlValue, storable } from '../../sqlite/connection.ts';
-import { canonicalJson, chunks, idList, insertAll, parsedBody } from '../../sqlite/documents.ts';
+import { canonicalJson, idList, insertAll, parsedBody } from '../../sqlite/documents.ts';
 import { packPaper, unpackPaper } from '../../sqlite/packed.ts';
 import { searchText } from '../search-text.ts';
 
@@ -29,7 +30,7 @@ export interface WrittenPapers {
 /** Each row replaces what was there under its id; of several with one id the last counts. */
 export function writePapers(connection: Connection, papers: readonly StoredPaper[]): WrittenPapers {
   const counts = { created: 0, updated: 0, unchanged: 0 };
-  const latest = [...new Map(papers.map((paper) => [paper.id, paper])).values()];
+  const latest = distinctBy(papers, ({ id }) => id);
   for (const part of chunks(latest, 1_000)) {
     const known = storedBodies(connection, part);
     const fresh: BodiedPaper[] = [];

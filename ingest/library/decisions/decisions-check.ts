@@ -1,4 +1,6 @@
 /** What persons decided, held against each other and against the graph: contradictions and ids of nobody are told. */
+
+import { addTo } from '../../../graph/model/group-by.ts';
 import { parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { Decided } from '../../works/merge/clusters.ts';
 import type { ListDecisions } from './decisions.ts';
@@ -44,9 +46,7 @@ export function checkDecided(all: ReadonlyMap<string, ListDecisions>): CheckedDe
     contradicted.add(group);
     const others = same.filter((said) => groups.of(said.pair[0]) === group);
     const text = `${where}: ${pair[0]} and ${pair[1]} are said to be different here, and the same in ${others.map((said) => said.where).join(', ')}; they are held apart until one of these goes.`;
-    for (const name of new Set([list, ...others.map((said) => said.list)])) {
-      warnings.set(name, [...(warnings.get(name) ?? []), text]);
-    }
+    for (const name of new Set([list, ...others.map((said) => said.list)])) addTo(warnings, name, text);
   }
   const kept = same.filter(({ pair }) => !contradicted.has(groups.of(pair[0])));
   return {

@@ -1,7 +1,8 @@
 /** Compares given evidence with what is stored. */
 import { isDeepStrictEqual } from 'node:util';
+import { chunks } from '../../../graph/model/arrays.ts';
 import { groupBy } from '../../../graph/model/group-by.ts';
-import { canonicalJson, chunks } from '../../../graph/sqlite/documents.ts';
+import { canonicalJson } from '../../../graph/sqlite/documents.ts';
 import { packReference, unpackReference } from '../../../graph/sqlite/packed.ts';
 import {
   type Evidence,

@@ -1,5 +1,6 @@
 /** Forms as rows of the library, found by the keys that follow from each of them. */
 
+import { groupPairs } from '../../../graph/model/group-by.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { insertAll } from '../../../graph/sqlite/documents.ts';
 import { unpackReference } from '../../../graph/sqlite/packed.ts';
@@ -75,12 +76,7 @@ export class FormRows implements KnownForms {
       'SELECT k.key, k.form FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value',
       [JSON.stringify([...new Set(hashed.flat())])],
     );
-    const having = new Map<number, number[]>();
-    for (const [key, form] of rows) {
-      const known = having.get(key);
-      if (known === undefined) having.set(key, [form]);
-      else known.push(form);
-    }
+    const having = groupPairs(rows);
     this.#read(rows.map(([, form]) => form));
     return hashed.map((keys) =>
       [...new Set(keys.flatMap((key) => having.get(key) ?? []))].map((n) => this.#rows.get(n)!),

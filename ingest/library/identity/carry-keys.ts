@@ -1,4 +1,6 @@
 /** Carries citation keys through a merge: a key follows its work, whatever becomes of the work's id. */
+
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import { isUsableKey } from '../../../graph/names/citation-keys.ts';
 import type { MergedForms } from '../../works/merge/merge-forms.ts';
@@ -37,7 +39,7 @@ export function carryKeys(
 /** Gives keys to imported papers. One that is only named by a citation waits for its description. */
 export function keyImported(keys: KeyRows, papers: Iterable<StoredPaper>): string[] {
   const wanted = [...papers].filter(({ status, authors }) => status === 'full' || authors.length > 0);
-  return keys.assign([...new Map(wanted.map((paper) => [paper.id, paper])).values()]);
+  return keys.assign(distinctBy(wanted, ({ id }) => id));
 }
 
 function ownKeys({ forms }: Work): string[] {

@@ -1,5 +1,6 @@
 /** Works as rows of the library: what followed from the evidence when it was merged last. */
 
+import { groupPairs } from '../../../graph/model/group-by.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList, insertAll } from '../../../graph/sqlite/documents.ts';
@@ -126,18 +127,12 @@ export class WorkRows {
 
   /** Of these works, by id. */
   aliasesOf(ids: readonly string[]): Map<string, string[]> {
-    const aliases = new Map<string, string[]>();
     const rows = this.#connection.all<[string, string]>(
       `SELECT w.id, a.alias FROM json_each(?) AS asked CROSS JOIN works AS w ON w.id = asked.value
          CROSS JOIN work_aliases AS a ON a.work = w.n ORDER BY a.alias`,
       [idList(ids)],
     );
-    for (const [id, alias] of rows) {
-      const known = aliases.get(id);
-      if (known === undefined) aliases.set(id, [alias]);
-      else known.push(alias);
-    }
-    return aliases;
+    return groupPairs(rows);
   }
 
   /** Totals of the whole library, without imported graphs. Reads an index of all references. */

@@ -1,7 +1,9 @@
 /** Reads the `former_…` tables of a store of version 0.1 into a library. Doing it twice changes nothing. */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { PaperRecord, ReferenceString, StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { bodies, chunks, parsedBodies } from '../../../graph/sqlite/documents.ts';
+import { bodies, parsedBodies } from '../../../graph/sqlite/documents.ts';
 import { parseDecisions } from '../decisions/decisions.ts';
 import { checkDecided } from '../decisions/decisions-check.ts';
 import { keepReleasedKeys } from '../identity/released-keys.ts';

@@ -1,6 +1,8 @@
 /** A schema step. Append it again whenever the keys of forms change, or new evidence would not find the stored forms. */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { chunks, runForAll } from '../../../graph/sqlite/documents.ts';
+import { runForAll } from '../../../graph/sqlite/documents.ts';
 import { FormReader } from '../../works/forms/forms.ts';
 import { hashedKeysOf } from '../evidence/form-keys.ts';
 import { FormRows } from '../evidence/form-rows.ts';

@@ -1,6 +1,7 @@
 /** Edits of a text as a unified diff, which `git apply` and `patch` take. Every byte that no edit names stays as it is. */
 import { createPatch, OMIT_HEADERS } from 'diff';
 import type { Edit } from '../../../graph/model/finding.ts';
+import { groupBy } from '../../../graph/model/group-by.ts';
 
 /**
  * @param text the file as it is, byte order mark and line ends included
@@ -18,8 +19,7 @@ export function patchOf(text: string, path: string, edits: readonly Edit[]): str
 
 /** Lines with their ends. A line that its edits leave blank is removed. */
 function editedLines(text: string, edits: readonly Edit[]): string[] {
-  const byLine = new Map<number, Edit[]>();
-  for (const edit of edits) byLine.set(edit.line, [...(byLine.get(edit.line) ?? []), edit]);
+  const byLine = groupBy(edits, (edit) => edit.line);
   return text.split(/(?<=\n)/).map((before, at) => {
     const [content = '', end = ''] = before.split(/(\r?\n$)/);
     const after = (byLine.get(at + 1) ?? []).reduce((line, { find, put }) => line.replace(find, () => put), content);

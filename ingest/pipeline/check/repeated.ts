@@ -1,6 +1,7 @@
 /** Papers that two lines name. A list that shows its papers twice on purpose, by subject and by year, is left alone; a bibliography has no such arrangement. */
 
 import type { Finding } from '../../../graph/model/finding.ts';
+import { groupBy } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { shorten } from '../../../graph/model/shorten.ts';
 import type { PaperMention } from '../../read/entry/read-item.ts';
@@ -12,11 +13,7 @@ const neighbours = 3;
 
 export function repeated(list: CheckedList): Finding[] {
   const naming = list.entries.filter(isNaming);
-  const lines = new Map<string, CheckedEntry[]>();
-  for (const checked of naming) {
-    const { id } = checked.named!.paper;
-    lines.set(id, [...(lines.get(id) ?? []), checked]);
-  }
+  const lines = groupBy(naming, ({ named }) => named!.paper.id);
   const isOneOfMany = (checked: CheckedEntry) => {
     const at = naming.indexOf(checked);
     const others = naming

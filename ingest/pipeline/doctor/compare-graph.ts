@@ -3,12 +3,12 @@
  * both at a time, so that memory does not grow with them.
  */
 
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { Citation } from '../../../graph/model/citation.ts';
 import { canonicalJson } from '../../../graph/sqlite/documents.ts';
 import type { GraphStore } from '../../../graph/store/graph-store.ts';
 import type { Library } from '../../library/library.ts';
 import type { FollowedPapers } from '../../library/papers/paper-evidence.ts';
-import { inParts } from '../in-parts.ts';
 import { listContents } from '../list-contents.ts';
 
 export interface GraphDifferences {
@@ -25,7 +25,7 @@ const papersAtOnce = 1_000;
 export async function compareGraph(library: Library, graph: GraphStore): Promise<GraphDifferences> {
   const papers: string[] = [];
   let known = 0;
-  for (const ids of inParts(library.papers.allIds(), papersAtOnce)) {
+  for (const ids of chunks(library.papers.allIds(), papersAtOnce)) {
     papers.push(...(await differingPapers(library.papers.followed(ids), graph)));
     known += ids.length;
   }

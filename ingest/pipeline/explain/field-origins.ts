@@ -1,4 +1,6 @@
 /** Where each value that is shown of a work comes from: the rule that picks it, who says so and who says otherwise. */
+
+import { tally } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord, ReferenceString } from '../../../graph/model/paper.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
@@ -157,9 +159,7 @@ function originOf(field: Field, value: string, { paper, records, strings }: Pape
 
 /** Values that strings print instead, the most frequent first. */
 function printedOtherwise(values: readonly (string | null)[]): { from: string; value: string }[] {
-  const counts = new Map<string, number>();
-  for (const value of values) if (value !== null) counts.set(value, (counts.get(value) ?? 0) + 1);
-  return [...counts]
+  return [...tally(values.filter((value) => value !== null))]
     .sort(([a, x], [b, y]) => y - x || (a < b ? -1 : 1))
     .slice(0, 3)
     .map(([value, times]) => ({ from: counted(times, 'string'), value }));

@@ -1,4 +1,6 @@
 /** Works that nearly joined one and did not, each with what kept it apart. */
+
+import { tally } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord } from '../../../graph/model/paper.ts';
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
@@ -110,9 +112,7 @@ function reason({ a, b, verdict }: Pair, forms: readonly Form[], others: readonl
 
 /** An identifier that strings print of this work and that is another's: bibliographies misprint DOIs. */
 async function printedIdentifiersOfOthers({ graph }: Stores, { paper, strings }: PaperEvidence): Promise<NearMiss[]> {
-  const counts = new Map<string, number>();
-  for (const { identifiers } of strings)
-    for (const key of identifierKeys(identifiers)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  const counts = tally(strings.flatMap(({ identifiers }) => identifierKeys(identifiers)));
   const owners = await graph.resolve([...counts.keys()]);
   const papers = await graph.papers([...new Set(owners.values())]);
   return [...owners].flatMap(([key, id]) => {

@@ -3,6 +3,7 @@
  * shown is the surest one: each record or printed form is tied to the member before it with which it agrees best.
  */
 import { findPaper } from '../../../graph/engine/names/find-papers.ts';
+import { groupBy } from '../../../graph/model/group-by.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord, ReferenceString } from '../../../graph/model/paper.ts';
 import type { StoredEntry } from '../../../graph/model/reading-list.ts';
@@ -96,11 +97,7 @@ export async function whyMerged(stores: Stores, asked: string): Promise<WhyMerge
   const decided = storedDecided(library);
   const reader = new FormReader();
   const forms = toForms({ records: records.map(bareRecord), references: strings.map(bareReference) }, reader);
-  const stringsOf = new Map<string, ReferenceString[]>();
-  for (const reference of strings) {
-    const { key } = reader.ofReference(reference);
-    stringsOf.set(key, [...(stringsOf.get(key) ?? []), reference]);
-  }
+  const stringsOf = groupBy(strings, (reference) => reader.ofReference(reference).key);
   const shown = mostTelling(forms);
   const evidence = { paper, forms, records, strings };
   return {

@@ -1,4 +1,6 @@
 /** Grows the graph around stored papers: more of the works that cite them (newer), and their references (older). */
+
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { PaperCounts, ReferencesStatus, StoredPaper } from '../../../graph/model/paper.ts';
@@ -51,7 +53,7 @@ export async function expand(
       hint: 'Add it first: stemma ingest DOI',
     });
   }
-  const papers = [...new Map([...before.values()].map((paper) => [paper.id, paper])).values()];
+  const papers = distinctBy([...before.values()], ({ id }) => id);
   const asking = startAsking(options);
   const groups = await findRecords(stores.library, papers, request, asking, options);
   const findings = await fetchAround(stores.library, groups, request, asking, options);

@@ -3,6 +3,8 @@
  * publication date, and filtering by the date of indexing needs a paid plan. So a work is new if it was published since the
  * last check, or if it is among the latest citers of a paper whose citation count has risen by that many.
  */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { SourceRecord } from '../../evidence.ts';
@@ -10,7 +12,6 @@ import type { Library } from '../../library/library.ts';
 import type { Stores } from '../../library/stores.ts';
 import { stageProgress } from '../../progress.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
-import { inParts } from '../in-parts.ts';
 import type { IngestOptions, IngestReport } from '../ingest.ts';
 import { type CitingRequest, maxGroup } from '../online/citing-sample.ts';
 import { citingWorks, seedsBySource } from '../online/citing-works.ts';
@@ -100,7 +101,7 @@ function newCiterRequests(seeds: readonly SourceRecord[], source: MetadataSource
     .slice(-max.countRequests);
   if (source.capabilities.filtersCitations !== true) return byCount;
   const groups = [
-    ...inParts(
+    ...chunks(
       seeds.map(({ key }) => key),
       maxGroup,
     ),

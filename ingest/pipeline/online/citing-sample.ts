@@ -1,7 +1,8 @@
 /** Which citing works a run asks for. Pure, so that the run and its plan count the same requests. */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { CitingOptions, MetadataSource } from '../../sources/metadata-source.ts';
 import { type PlannedAsking, sumPlanned } from '../../sources/source-planner.ts';
-import { inParts } from '../in-parts.ts';
 
 /** A number: that many of the most cited for each paper. `auto`: a sample that fits the keyless daily budget. */
 export type CitationCount = number | 'auto';
@@ -44,7 +45,7 @@ export function citingRequests(
   if (capabilities.filtersCitations !== true) {
     return keys.slice(0, sample.maxSingleRequests).map((key) => ({ cited: [key], limit }));
   }
-  const groups = (size: number, max: number) => [...inParts(keys, size)].slice(0, max);
+  const groups = (size: number, max: number) => [...chunks(keys, size)].slice(0, max);
   const size = Math.min(maxGroup, Math.ceil(keys.length / sample.maxRequests));
   const since = `${thisYear - sample.recentYears}-01-01`;
   return [

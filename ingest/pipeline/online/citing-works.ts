@@ -1,5 +1,6 @@
 /** Fetches works that cite given papers (toward newer work), and the references that tie them into the graph. */
 import type { Quote } from '../../../graph/model/citation.ts';
+import { groupBy } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 import { hashKey } from '../../library/evidence/key-hash.ts';
@@ -33,10 +34,10 @@ export async function citingWorks(
 ): Promise<Edge> {
   const { found } = asking;
   const hits = await fetchHits(seedsBySource(papers, sources, asking), asking, search);
-  const fresh = new Map<string, Hit[]>();
-  for (const hit of hits.filter(({ record }) => !found.records.has(record.key))) {
-    fresh.set(hit.record.key, [...(fresh.get(hit.record.key) ?? []), hit]);
-  }
+  const fresh = groupBy(
+    hits.filter(({ record }) => !found.records.has(record.key)),
+    (hit) => hit.record.key,
+  );
   const chosen = search.budget?.chooseCitations([...fresh.values()], ({ length }) => length) ?? [...fresh.values()];
   for (const { record, source } of chosen.flat()) found.add(record, source);
   const records = chosen.map(([hit]) => hit!.record);

@@ -2,6 +2,8 @@
  * How much of what works cite is followed: at most so many entries of one reference list, and so many works in all. What
  * more works of the run cite comes first; what is left is counted, and stays in the graph as far as a list prints it.
  */
+
+import { addTo } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { SourceReference } from '../../evidence.ts';
 import type { FoundWorks } from './found-works.ts';
@@ -67,7 +69,7 @@ export class ExpansionBudget {
     const lists = new Map<string, string[]>();
     for (const { record, identifiers } of entries) {
       const key = workKey(identifiers);
-      if (key !== null) lists.set(record, [...(lists.get(record) ?? []), key]);
+      if (key !== null) addTo(lists, record, key);
     }
     return [...lists.values()].flatMap((keys) =>
       keys.length <= this.#perPaper ? keys : [...new Set(keys)].sort(byRelevance).slice(0, this.#perPaper),

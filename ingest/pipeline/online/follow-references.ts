@@ -3,6 +3,9 @@
  * at the last depth get records; of their own lists only what leads to works of the run is kept, which costs nothing and
  * shows how they hang together.
  */
+
+import { distinctBy } from '../../../graph/model/arrays.ts';
+import { addCount } from '../../../graph/model/group-by.ts';
 import { type Identifiers, identifierKeys } from '../../../graph/model/identifiers.ts';
 import { authorNames, type SourceRecord, type SourceReference } from '../../evidence.ts';
 import type { PendingReference } from '../../library/evidence/pending-references.ts';
@@ -62,7 +65,7 @@ export async function followReferences(
     const cited = () => followed.flatMap(({ identifiers }) => found.related(identifierKeys(identifiers)));
     await checkRecords(cited(), sources, asking);
     level = cited().filter(({ key }) => !inner.has(key));
-    level = [...new Map(level.map((record) => [record.key, record])).values()];
+    level = distinctBy(level, ({ key }) => key);
     if (step + 1 < depth) for (const record of level) inner.set(record.key, record);
   }
   onProgress(depth + 1, depth + 1);
@@ -109,7 +112,7 @@ export async function nameEntries(
     for (const entry of entries) {
       const key = keyFor(source, entry.identifiers);
       const isWanted = isFirst || isNameless(entry);
-      if (key !== null && isWanted && found.withKey(key).length === 0) counts.set(key, (counts.get(key) ?? 0) + 1);
+      if (key !== null && isWanted && found.withKey(key).length === 0) addCount(counts, key);
     }
     isFirst &&= entries.every(({ identifiers }) => keyFor(source, identifiers) === null);
     if (counts.size === 0) continue;

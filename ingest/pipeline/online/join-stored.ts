@@ -1,7 +1,8 @@
 /** Joins what a run found with what earlier runs stored. Runs inside the transaction that writes the result. */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 import type { Library } from '../../library/library.ts';
-import { inParts } from '../in-parts.ts';
 import type { OnlineFindings } from './find-online.ts';
 import { referenceTo } from './follow-references.ts';
 
@@ -15,7 +16,7 @@ export function joinStored(library: Library, online: OnlineFindings): Evidence {
   const linked: SourceReference[] = library.pending
     .take([...found.keys()])
     .map(([cited, citing, position]) => referenceTo(found.get(cited)!, citing, position));
-  for (const part of inParts(online.pending ?? [], referencesAtOnce)) {
+  for (const part of chunks(online.pending ?? [], referencesAtOnce)) {
     const known = library.evidence.records(part.map(([cited]) => cited));
     const recordOf = (key: string) => found.get(key) ?? known.get(key);
     for (const [cited, citing, position] of part) {

@@ -4,6 +4,7 @@
  * whether a hit is meant is decided by the rules for all citations.
  */
 
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { LookUpTry, MatchCandidate } from '../../../graph/model/reading-list.ts';
 import type { SourceRecord } from '../../evidence.ts';
@@ -134,7 +135,7 @@ async function hitsOf(source: MetadataSource, query: Query, signal: AbortSignal 
   const found = isCitation
     ? await source.searchCitation!(query.title, hits, signal)
     : await source.searchTitle(query, hits, signal);
-  return [...new Map(found.map((record) => [record.key, record])).values()];
+  return distinctBy(found, ({ key }) => key);
 }
 
 /** Identifiers were asked for before, and short names are nobody's but ours. */

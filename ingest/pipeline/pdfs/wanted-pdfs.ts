@@ -1,6 +1,7 @@
 /** Which papers lack their PDF, and where it may be: at the links of lists, and where sources name an open-access copy. */
 import { dirname, isAbsolute, resolve, sep } from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { EntryLink, ReadingList } from '../../../graph/model/reading-list.ts';
 import { authorNames, type SourceRecord } from '../../evidence.ts';
@@ -33,7 +34,7 @@ export function wantedByList(library: Library, { list, items }: ReadList): Wante
     }));
   });
   const possible = wanted.filter(({ title, places }) => title !== '' && places.length > 0);
-  return [...new Map(possible.map((each) => [`${each.title} ${each.places}`, each])).values()];
+  return distinctBy(possible, (each) => `${each.title} ${each.places}`);
 }
 
 /** How many entries of a stored list have no references, and a PDF to get them from. */

@@ -3,6 +3,7 @@
  * citation, other ways to read it, and a short name. What fits several works is ambiguous until a person decides.
  */
 
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { EntryKind, LookUpTry, MatchCandidate } from '../../../graph/model/reading-list.ts';
 import { isIdentifier } from '../../read/citation/clean-text.ts';
@@ -190,7 +191,7 @@ function pickByName(
 /** Nothing was accepted: what is at least alike is put before a person. */
 function notMatched(mention: PaperMention, kind: EntryKind, near: readonly Candidate[]): Outcome {
   const lines = titledReadings(mention).map(({ reading }) => toComparable(reading));
-  const likely = [...new Map(near.map((candidate) => [candidate.id, candidate])).values()]
+  const likely = distinctBy(near, ({ id }) => id)
     .map((candidate) => ({
       candidate,
       score: Math.max(0, ...lines.map((line) => likeness(line, candidate.comparable))),

@@ -1,4 +1,6 @@
 /** Fetches a topic: its hits, the references that they share and some recent work. Stores nothing. */
+
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import { type IngestStage, type OnIngestEvent, stageProgress } from '../../progress.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
@@ -109,5 +111,5 @@ function keyPapersOf(
     ...reviews.slice(0, listed.reviews).map(({ record }) => record),
     ...recent.slice(0, listed.recent),
   ];
-  return [...new Map(all.map((record) => [record.key, record])).values()];
+  return distinctBy(all, ({ key }) => key);
 }

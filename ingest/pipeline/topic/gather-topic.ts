@@ -1,4 +1,6 @@
 /** From the hits of a topic to its literature: the works that they cite most (older), and recent work that cites those (newer). */
+
+import { addCount, tally } from '../../../graph/model/group-by.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
 import { nameEntries } from '../online/follow-references.ts';
@@ -30,8 +32,7 @@ const minSharedReferences = 3;
 
 /** Counts the hits that cite each key, the most cited first; ties go to the references of better hits. */
 export function sharedReferences(hits: readonly Hit[]): [key: string, citedBy: number][] {
-  const counts = new Map<string, number>();
-  for (const key of hits.flatMap(({ cites }) => cites)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  const counts = tally(hits.flatMap(({ cites }) => cites));
   return [...counts].sort(([, a], [, b]) => b - a);
 }
 
@@ -93,8 +94,7 @@ function rankCited(hits: readonly Hit[], recordOf: (key: string) => SourceRecord
   const lists = hits.map(({ cites }) => [...new Set(cites.flatMap((key) => recordOf(key) ?? []))]);
   const tally = (weights: readonly number[]): Map<SourceRecord, number> => {
     const votes = new Map<SourceRecord, number>();
-    for (const [at, list] of lists.entries())
-      for (const work of list) votes.set(work, (votes.get(work) ?? 0) + weights[at]!);
+    for (const [at, list] of lists.entries()) for (const work of list) addCount(votes, work, weights[at]!);
     return votes;
   };
   const byRank = hits.map((_, at) => halvingRank / (halvingRank + at));

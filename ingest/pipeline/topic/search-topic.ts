@@ -1,5 +1,6 @@
 /** Finds the papers that speak of a topic, with their reference lists, at the first source that answers. */
 
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { MetadataSource } from '../../sources/metadata-source.ts';
@@ -63,7 +64,7 @@ export async function searchTopic(
     const cited = (await search(topicSearches.mostCited)) ?? [];
     // A short answer has all the reviews already.
     const reviews = (results.length >= topicSearches.hits.limit / 2 && (await search(topicSearches.reviews))) || [];
-    const all = [...new Map([...inTurns(results, cited), ...reviews].map((record) => [record.key, record])).values()];
+    const all = distinctBy([...inTurns(results, cited), ...reviews], ({ key }) => key);
     const fitting = all.filter(({ title, abstract }) => !areGuesses || fitsTerms(terms, `${title} ${abstract ?? ''}`));
     for (const record of fitting) asking.found.add(record, source);
     await fetchLists(fitting, source, able, asking);

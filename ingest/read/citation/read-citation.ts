@@ -3,6 +3,7 @@
  * behind the title, or there is no title at all; each form that fits gives a reading, the likeliest first.
  */
 
+import { firstOfEach } from '../../../graph/model/arrays.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
 import type { CitationReading } from '../entry/read-item.ts';
 import { chineseStandard } from './chinese-standard.ts';
@@ -240,10 +241,5 @@ function letters(text: string): number {
 
 /** Readings that differ in title or authors. */
 function distinct(readings: readonly CitationReading[]): CitationReading[] {
-  const byText = new Map<string, CitationReading>();
-  for (const reading of readings) {
-    const key = `${reading.title}|${reading.authors.join()}`;
-    if (!byText.has(key)) byText.set(key, reading);
-  }
-  return [...byText.values()];
+  return firstOfEach(readings, ({ title, authors }) => `${title}|${authors.join()}`);
 }

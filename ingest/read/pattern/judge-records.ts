@@ -1,4 +1,6 @@
 /** Decides which records name a work: by their own links and fields, else by the records that are written like them. */
+
+import { groupBy } from '../../../graph/model/group-by.ts';
 import { scholarlyKinds } from '../../../graph/model/reading-list.ts';
 import { sectionKind } from '../entry/section-kind.ts';
 import { linksOf } from './content.ts';
@@ -160,14 +162,4 @@ function introducedByProse(entries: readonly JudgedRecord[]): Set<JudgedRecord> 
     ({ record }) => record.block.type === 'paragraph' && (record.text.endsWith(':') || isOpenEnded(record.text)),
   );
   return new Set(start < 0 ? [] : preface.slice(start));
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(item);
-  }
-  return groups;
 }

@@ -1,5 +1,6 @@
 /** Citations by author and year: "(Smith et al., 2004a, 2006; Li & Wu 2010)", "Smith and Li [2004]". */
 import { fold } from '../../../graph/model/folding.ts';
+import { addTo } from '../../../graph/model/group-by.ts';
 import type { Cited, Marker } from './marker.ts';
 
 interface Candidate {
@@ -42,9 +43,7 @@ function candidatesByYear(entries: readonly Cited[]): Map<string, Candidate[]> {
           .split(' ')
           .at(-1)!,
     );
-    for (const [, digits, letter = ''] of raw.matchAll(year)) {
-      byYear.set(digits!, [...(byYear.get(digits!) ?? []), { at, surnames, letter }]);
-    }
+    for (const [, digits, letter = ''] of raw.matchAll(year)) addTo(byYear, digits!, { at, surnames, letter });
   }
   return byYear;
 }

@@ -1,5 +1,6 @@
 /** What the first page says besides the title: authors, abstract, identifiers and year. */
 import { fold } from '../../../graph/model/folding.ts';
+import { addCount } from '../../../graph/model/group-by.ts';
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { givenNames, titleWords } from '../citation/known-words.ts';
 import { isSurname } from '../citation/name-forms.ts';
@@ -136,7 +137,7 @@ export function readIdentifiers(lines: readonly Line[], joiner: LineJoiner): Ide
     const doi = parseDoi(printed.replace(/\/-\/DC.*/, ''));
     // Placeholders of templates, and deposits of data.
     if (doi === null || /nnnn|xxxx|1122445|123_4|\/0+\.0+$|zenodo|dryad|figshare|osf\.io/.test(doi)) continue;
-    counts.set(doi, (counts.get(doi) ?? 0) + 1);
+    addCount(counts, doi);
   }
   const [first, second] = [...counts].sort((a, b) => b[1] - a[1]);
   const stamp = /arXiv:(\S+v\d+) (?:\[\S+\] )?\d{1,2} \w{3} \d{4}/.exec(text);

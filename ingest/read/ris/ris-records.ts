@@ -1,3 +1,5 @@
+import { addTo } from '../../../graph/model/group-by.ts';
+
 /** Splits a RIS file into records and these into tags, whatever spacing and line ends its writer used. */
 export interface RisRecord {
   /** Line of its first tag, from 1. */
@@ -82,9 +84,7 @@ class OpenRecord {
     this.#raw.push(written);
     this.#last = tag;
     if (value === '') return;
-    const values = this.#tags.get(tag);
-    if (values === undefined) this.#tags.set(tag, [value]);
-    else values.push(value);
+    addTo(this.#tags, tag, value);
   }
 
   keep(written: string): void {

@@ -1,3 +1,5 @@
+import { addTo } from '../../../graph/model/group-by.ts';
+
 /** Zotero's collections: which an item is in, each with those around it. */
 export interface ZoteroCollection {
   readonly key: string;
@@ -20,7 +22,7 @@ export function collectionPaths(collections: readonly ZoteroCollection[]): Colle
     if (seen.has(key)) return;
     seen.add(key);
     const path = [...above, name];
-    for (const item of items) paths.set(item, [...(paths.get(item) ?? []), path]);
+    for (const item of items) addTo(paths, item, path);
     for (const child of below) if (byKey.has(child)) visit(byKey.get(child)!, path);
   };
   for (const collection of collections) if (!inner.has(collection.key)) visit(collection, []);

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
+import { addTo } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { authorNames, type SourceRecord } from '../../evidence.ts';
 import { linkIdentifiers } from '../../read/links/link-identifiers.ts';
@@ -84,11 +85,7 @@ function keyIndex(papers: readonly BibliographyPaper[]): Map<LookUpKey, SourceRe
       ...links.map((link) => `url:${linkIdentifiers(link).canonicalUrl}`),
       ...record.shortNames.map((shortName) => `name:${fold(shortName)}`),
     ];
-    for (const key of new Set(keys)) {
-      const records = index.get(key);
-      if (records === undefined) index.set(key, [record]);
-      else records.push(record);
-    }
+    for (const key of new Set(keys)) addTo(index, key, record);
   }
   return index;
 }

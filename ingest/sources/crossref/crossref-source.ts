@@ -1,9 +1,11 @@
 /** Crossref: reference lists with their printed text, and the best search by citation. */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import type { SourceCapabilities, TitleQuery } from '../metadata-source.ts';
-import { ApiSource, batches, idIn } from '../shared/api-source.ts';
+import { ApiSource, idIn } from '../shared/api-source.ts';
 import type { LookUpMethod } from '../shared/fetch-works.ts';
 import { type TopicQuery, topicPageSize } from '../topic-query.ts';
 import { mapWorks } from './mapping.ts';
@@ -33,7 +35,7 @@ export class CrossrefSource extends ApiSource {
     batch: {
       group: (keys) =>
         keys.length > fewKeys
-          ? batches(
+          ? chunks(
               keys.filter((key) => fitsFilter(idIn(key))),
               doisInBatch,
             )

@@ -1,6 +1,7 @@
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import type { SourceCapabilities } from '../metadata-source.ts';
-import { ApiSource, batches, idIn } from '../shared/api-source.ts';
+import { ApiSource, idIn } from '../shared/api-source.ts';
 import type { LookUpMethod } from '../shared/fetch-works.ts';
 import { doiOfArxivId } from '../shared/record-parts.ts';
 import { mapDois } from './mapping.ts';
@@ -24,7 +25,7 @@ export class DataCiteSource extends ApiSource {
     batch: {
       group: (keys) =>
         keys.length > 2
-          ? batches(
+          ? chunks(
               keys.filter((key) => !key.includes(',')),
               doisInBatch,
             )

@@ -1,6 +1,8 @@
 /** The two ways to look a work up at OpenAlex: by an identifier, and by the URL of a copy. */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { LookUpKey } from '../look-up-key.ts';
-import { batches, idIn } from '../shared/api-source.ts';
+import { idIn } from '../shared/api-source.ts';
 import type { BatchMethod, LookUpMethod } from '../shared/fetch-works.ts';
 import { doiOfArxivId } from '../shared/record-parts.ts';
 import { mapWorks } from './mapping.ts';
@@ -43,7 +45,7 @@ export const byCopy: LookUpMethod = {
   single: (key) => worksWithCopies([key]),
   map: mapWorks,
   // Two URLs for each key.
-  batch: { ...listOfWorks, group: (keys) => batches(keys, 40), request: worksWithCopies },
+  batch: { ...listOfWorks, group: (keys) => chunks(keys, 40), request: worksWithCopies },
 };
 
 function worksWithCopies(keys: readonly LookUpKey[]) {
@@ -58,10 +60,10 @@ function worksWithCopies(keys: readonly LookUpKey[]) {
 /** ACL ids are left out: records do not always show them, so a batch could not be mapped back. */
 function groupByField(keys: readonly LookUpKey[]): LookUpKey[][] {
   const of = (schemes: RegExp) => keys.filter((key) => schemes.test(key) && fitsFilter(key));
-  const dois = batches(of(/^(?:doi|arxiv):/), doisInBatch).flatMap((batch) =>
-    batch.join('').length > longestFilter ? batches(batch, doisInBatch / 5) : [batch],
+  const dois = [...chunks(of(/^(?:doi|arxiv):/), doisInBatch)].flatMap((batch) =>
+    batch.join('').length > longestFilter ? [...chunks(batch, doisInBatch / 5)] : [batch],
   );
-  return [...batches(of(/^openalex:/), idsInBatch), ...batches(of(/^pmid:/), idsInBatch), ...dois];
+  return [...chunks(of(/^openalex:/), idsInBatch), ...chunks(of(/^pmid:/), idsInBatch), ...dois];
 }
 
 /** The field and value under which OpenAlex may know a key. */

@@ -1,9 +1,10 @@
 /** OpenCitations: who cites whom, free of all rights; slow, and asked for what nobody else tells. */
 
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { SourceRecord } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { CitingOptions, SourceCapabilities } from '../metadata-source.ts';
-import { ApiSource, batches, idIn } from '../shared/api-source.ts';
+import { ApiSource, idIn } from '../shared/api-source.ts';
 import type { LookUpMethod } from '../shared/fetch-works.ts';
 import { mapCitingDois, mapMetadata, mapReferences } from './mapping.ts';
 import { citationsOf, idsInBatch, metadataOf, referencesOf } from './requests.ts';
@@ -25,7 +26,7 @@ export class OpenCitationsSource extends ApiSource {
     map: mapMetadata,
     batch: {
       group: (keys) =>
-        batches(
+        chunks(
           keys.filter((key) => !key.includes('__')),
           idsInBatch,
         ),
@@ -46,7 +47,7 @@ export class OpenCitationsSource extends ApiSource {
     const { items, drops } = mapCitingDois(answer.content);
     this.note(drops);
     const found: SourceRecord[] = [];
-    for (const dois of batches(items, idsInBatch)) {
+    for (const dois of chunks(items, idsInBatch)) {
       if (found.length >= limit) break;
       const records = await this.lookUp(
         dois.map((doi) => `doi:${doi}`),

@@ -2,12 +2,14 @@
  * Semantic Scholar: reference lists of what has no DOI, and how papers use their references. Its data may be shown with attribution, not passed on in bulk;
  * `attribution` is said wherever they were used.
  */
+
+import { chunks } from '../../../graph/model/arrays.ts';
 import type { Quote } from '../../../graph/model/citation.ts';
 import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import type { CitingOptions, SourceCapabilities, SourceOperation, TitleQuery } from '../metadata-source.ts';
-import { ApiSource, batches, idIn } from '../shared/api-source.ts';
+import { ApiSource, idIn } from '../shared/api-source.ts';
 import { fetchWorks, type LookUpMethod } from '../shared/fetch-works.ts';
 import { repeated } from '../source-planner.ts';
 import type { TopicQuery } from '../topic-query.ts';
@@ -181,7 +183,7 @@ function lookUpBy(request: (ids: readonly string[]) => ApiRequest): LookUpMethod
     map: mapBatch,
     statusOf: ({ status, body }) => (status === 400 && /no valid paper ids/i.test(body) ? 404 : status),
     batch: {
-      group: (keys) => batches(keys, idsInBatch),
+      group: (keys) => chunks(keys, idsInBatch),
       request: (keys) => ({
         ...request(keys.map(paperId)),
         isAnswer: (papers) => Array.isArray(papers) && papers.length === keys.length,

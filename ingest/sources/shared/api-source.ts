@@ -2,6 +2,8 @@
  * What the sources behind an API have in common: records and reference lists that came stay in memory, each key is asked
  * for once, and a question without an answer is noted instead of thrown, so that one host's failure costs only its part.
  */
+
+import { addCount } from '../../../graph/model/group-by.ts';
 import { type IdScheme, identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
 import { type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { Answer, ApiClient } from '../http/api-client.ts';
@@ -206,7 +208,7 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   protected note(drops: readonly Drop[]): void {
-    for (const { reason } of drops) this.#drops.set(reason, (this.#drops.get(reason) ?? 0) + 1);
+    for (const { reason } of drops) addCount(this.#drops, reason);
   }
 
   /** Sorted, so that requests do not depend on which host answered first. */
@@ -277,13 +279,6 @@ function exampleKey(scheme: IdScheme, number: number): LookUpKey {
   if (scheme === 'doi') return `doi:10.9999/${number}`;
   if (scheme === 'arxiv') return `arxiv:2001.${String(number).padStart(5, '0')}`;
   return scheme === 'openalex' ? `openalex:W${number}` : `${scheme}:${number}`;
-}
-
-/** Consecutive parts of at most `size` elements. */
-export function batches<T>(items: readonly T[], size: number): T[][] {
-  const parts: T[][] = [];
-  for (let at = 0; at < items.length; at += size) parts.push(items.slice(at, at + size));
-  return parts;
 }
 
 /** The part of a key behind its scheme. */

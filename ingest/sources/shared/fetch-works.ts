@@ -29,7 +29,7 @@ export interface LookUpMethod {
 
 export interface BatchMethod {
   /** Forms batches; keys that are in none are requested singly. */
-  group(keys: readonly LookUpKey[]): LookUpKey[][];
+  group(keys: readonly LookUpKey[]): Iterable<LookUpKey[]>;
   request(keys: readonly LookUpKey[]): ApiRequest;
   /** The works of an answer, unread. */
   split(content: unknown): readonly unknown[];
@@ -60,7 +60,7 @@ interface LookUpRequest {
 
 /** The requests for keys of which none is cached. */
 export function lookUpRequests(keys: readonly LookUpKey[], { single, batch }: LookUpMethod): LookUpRequest[] {
-  const groups = batch?.group(keys).filter(({ length }) => length > 1) ?? [];
+  const groups = [...(batch?.group(keys) ?? [])].filter(({ length }) => length > 1);
   const batched = new Set(groups.flat());
   return [
     ...keys.filter((key) => !batched.has(key)).map((key) => ({ keys: [key], request: single(key) })),

@@ -2,6 +2,8 @@
  * Which of many titles are worth comparing with one: an inverted index over words, so that no pass over a collection ever
  * looks at all pairs. It proposes; `compare.ts` decides.
  */
+
+import { addTo } from '../../../graph/model/group-by.ts';
 import { titleSkeleton } from '../../titles.ts';
 
 /** A normalized title with its skeleton, see `normalize.ts`. */
@@ -37,8 +39,8 @@ export class CandidateIndex {
       const grown = new Float64Array(this.#scores.length * 2);
       this.#scores = grown;
     }
-    for (const word of wordsOf(title)) push(this.#postings, word, number);
-    for (const edge of edgesOf(title.normalized)) push(this.#edges, edge, number);
+    for (const word of wordsOf(title)) addTo(this.#postings, word, number);
+    for (const edge of edgesOf(title.normalized)) addTo(this.#edges, edge, number);
     return number;
   }
 
@@ -98,10 +100,4 @@ function wordsOf({ normalized, skeleton }: IndexedTitle): string[] {
 function edgesOf(normalized: string): string[] {
   const compact = normalized.replaceAll(' ', '');
   return compact.length < 10 ? [compact] : [`^${compact.slice(0, 9)}`, `${compact.slice(-9)}$`];
-}
-
-function push(map: Map<string, number[]>, key: string, number: number): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [number]);
-  else list.push(number);
 }

@@ -3,6 +3,7 @@
  * words, and those whose authors and year stand in it. It proposes; `title-only.ts` and `cited-work.ts` decide.
  */
 import { foldLetters } from '../../../graph/model/folding.ts';
+import { addCount, addTo } from '../../../graph/model/group-by.ts';
 import { normalizeTitle } from '../../titles.ts';
 import { toSurnames } from '../compare/surnames.ts';
 import { CandidateIndex, type IndexedTitle, toIndexedTitle } from './candidate-index.ts';
@@ -52,9 +53,7 @@ export class CitationIndex {
     for (const year of words) {
       if (!/^(?:1[89]|20)\d\d$/.test(year)) continue;
       for (const word of words) {
-        for (const number of this.#authors.get(`${word} ${year}`) ?? []) {
-          agreeing.set(number, (agreeing.get(number) ?? 0) + 1);
-        }
+        for (const number of this.#authors.get(`${word} ${year}`) ?? []) addCount(agreeing, number);
       }
     }
     return [...agreeing]
@@ -67,12 +66,7 @@ export class CitationIndex {
     const index = new Map<string, number[]>();
     this.#works.forEach(({ authors, year }, number) => {
       if (year === null) return;
-      for (const surname of toSurnames(authors).surnames) {
-        const key = `${surname} ${year}`;
-        const known = index.get(key);
-        if (known === undefined) index.set(key, [number]);
-        else known.push(number);
-      }
+      for (const surname of toSurnames(authors).surnames) addTo(index, `${surname} ${year}`, number);
     });
     return index;
   }

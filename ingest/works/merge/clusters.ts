@@ -83,13 +83,8 @@ function toEdges(forms: readonly Form[], pairs: readonly Pair[]): Edge[] {
 
 /** Printed forms without an identifier whose two best records, of different works, are equally good. */
 function findAmbiguities(forms: readonly Form[], edges: readonly Edge[], groups: Groups): Ambiguity[] {
-  const toRecords = new Map<number, Edge[]>();
-  for (const edge of edges) {
-    if (edge.records !== 1) continue;
-    const known = toRecords.get(edge.b);
-    if (known === undefined) toRecords.set(edge.b, [edge]);
-    else known.push(edge);
-  }
+  const withOneRecord = edges.filter(({ records }) => records === 1);
+  const toRecords = groupBy(withOneRecord, ({ b }) => b);
   const ambiguities: Ambiguity[] = [];
   for (const [b, candidates] of toRecords) {
     const best = candidates[0]!;

@@ -1,5 +1,6 @@
 /** Pairs of forms that are one work by what they print, each judged by the two alone. */
 
+import { addTo } from '../../../graph/model/group-by.ts';
 import { areOfOthers, compareDescriptions, mayBeOneWork } from '../compare/compare.ts';
 import { haveDifferentNumerals } from '../compare/numerals.ts';
 import { type Form, inFormOrder } from '../forms/forms.ts';
@@ -57,11 +58,7 @@ export function findPairs(forms: readonly Form[]): Pair[] {
       const pair = toPair(form, other);
       if (pair !== null) pairs.push(pair);
     }
-    for (const key of has) {
-      const others = having.get(key);
-      if (others === undefined) having.set(key, [form]);
-      else others.push(form);
-    }
+    for (const key of has) addTo(having, key, form);
   }
   return pairs;
 }

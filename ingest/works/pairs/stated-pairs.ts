@@ -1,4 +1,6 @@
 /** Forms that a source says are one work: a record with an alias, and the forms that have this identifier. */
+
+import { addTo } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { Form } from '../forms/forms.ts';
 import { haveOpposedIdentifiers } from './record-rules.ts';
@@ -7,7 +9,7 @@ import { haveOpposedIdentifiers } from './record-rules.ts';
 export function statedPairs(forms: readonly Form[]): [number, number][] {
   const claims = new Map<string, number[]>();
   forms.forEach(({ record }, at) => {
-    for (const alias of record?.aliases ?? []) claims.set(alias, [...(claims.get(alias) ?? []), at]);
+    for (const alias of record?.aliases ?? []) addTo(claims, alias, at);
   });
   for (const [alias, places] of claims) if (isContested(places.map((at) => forms[at]!))) claims.delete(alias);
   if (claims.size === 0) return [];

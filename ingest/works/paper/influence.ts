@@ -1,5 +1,6 @@
 /** What is known of a citation's influence, from all references that mean the cited work. Pure. */
 import type { Influence } from '../../../graph/model/citation.ts';
+import { addTo } from '../../../graph/model/group-by.ts';
 import type { SourceReference } from '../../evidence.ts';
 
 type Told = Pick<SourceReference, 'record' | 'influence'>;
@@ -16,7 +17,7 @@ type Told = Pick<SourceReference, 'record' | 'influence'>;
 export function combineInfluence(references: readonly Told[]): Influence {
   const lists = new Map<string, Influence[]>();
   for (const { record, influence } of references) {
-    if (influence !== undefined) lists.set(record, [...(lists.get(record) ?? []), influence]);
+    if (influence !== undefined) addTo(lists, record, influence);
   }
   const ranked = [...lists]
     .map(([record, told]) => ({ record, told: ofOneList(told) }))

@@ -1,4 +1,6 @@
 /** A work without a record, as the references to it describe it. */
+
+import { addCount } from '../../../graph/model/group-by.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import type { Author, PaperType, PrintDetails, StoredPaper } from '../../../graph/model/paper.ts';
 import { isCutFrom } from '../../../graph/names/cut-surname.ts';
@@ -141,7 +143,7 @@ function longestList(preferred: Form, forms: readonly Form[]): readonly Author[]
 function mostFrequent<T extends string | number>(values: readonly (readonly [T | null, number])[]): T | null {
   if (values.length === 1) return values[0]![0];
   const counts = new Map<T, number>();
-  for (const [value, count] of values) if (value !== null) counts.set(value, (counts.get(value) ?? 0) + count);
+  for (const [value, count] of values) if (value !== null) addCount(counts, value, count);
   const [top] = [...counts].sort(([one, a], [other, b]) => b - a || (one < other ? -1 : 1));
   return top?.[0] ?? null;
 }

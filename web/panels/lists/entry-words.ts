@@ -1,4 +1,6 @@
 /** What became of the lines of a reading list, in words, and which of them a reader wants to see. Pure. */
+
+import { groupBy } from '../../../graph/model/group-by.ts';
 import { foundInWords } from '../../../graph/model/reading-list.ts';
 import type { Entry, ListSummary, ListWithEntries } from '../../api/client.ts';
 import { sectionName } from '../../state/belonging.ts';
@@ -74,11 +76,7 @@ export interface Section {
 
 /** The list in the order of its text, by section, with one status or all; sections without an entry left are dropped. */
 export function sectionsOf({ items }: Pick<ListWithEntries, 'items'>, status: EntryStatus | null): Section[] {
-  const sections = new Map<string, Entry[]>();
-  for (const entry of items) {
-    if (status !== null && entry.status !== status) continue;
-    const name = sectionName(entry.section);
-    sections.set(name, [...(sections.get(name) ?? []), entry]);
-  }
+  const shown = items.filter((entry) => status === null || entry.status === status);
+  const sections = groupBy(shown, ({ section }) => sectionName(section));
   return [...sections].map(([name, entries]) => ({ name, entries }));
 }

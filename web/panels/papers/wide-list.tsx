@@ -2,6 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -46,7 +47,10 @@ function FilteredList({ groups, label, order: ownOrder, notIn }: Props) {
   };
   const { words, from, to, isUnread, list, order } = chosen.value;
   const without = new Set([...usePapersOf(list), ...(isUnread ? papersRead.value.keys() : [])]);
-  const all = [...new Map(groups.flatMap(({ papers }) => papers).map((row) => [row.paper.id, row])).values()];
+  const all = distinctBy(
+    groups.flatMap(({ papers }) => papers),
+    (row) => row.paper.id,
+  );
   const filter = { words, from: yearOf(from), to: yearOf(to), without };
   const rows = filtered(all, filter);
   const isWhole = rows.length === all.length;

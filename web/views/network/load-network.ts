@@ -1,4 +1,6 @@
 /** Fetches the papers and citations of a network and lays them out. Loaded on demand, with the layout's library. */
+
+import { distinctBy } from '../../../graph/model/arrays.ts';
 import { citationsWorldwide } from '../../../graph/model/coverage.ts';
 import { labelOf } from '../../../graph/model/paper-label.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
@@ -81,5 +83,5 @@ async function papersOf(
   const kind = kindOf(kinds, of.ask);
   const answer = await kind.load(api, of, abort);
   const papers = kind.papers(answer).filter(({ id }) => !isSystemId(id));
-  return { name: kind.title(of, answer), papers: [...new Map(papers.map((paper) => [paper.id, paper])).values()] };
+  return { name: kind.title(of, answer), papers: distinctBy(papers, ({ id }) => id) };
 }

@@ -9,6 +9,7 @@ import { phraseFits } from '../../../lineage/clusters/phrase-fits.ts';
 import { writtenName } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { countRecords, recordCount } from '../../../lineage/topics/match-words.ts';
+import { tally } from '../../../model/group-by.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
 import { groupTexts, withProperNames } from './group-texts.ts';
@@ -126,8 +127,5 @@ function topicsOf({ topics: { ofPaper } }: TopicFacts, paper: number): Uint32Arr
 }
 
 function topicCounts(facts: TopicFacts, papers: readonly number[]): Map<number, number> {
-  const counts = new Map<number, number>();
-  for (const paper of papers)
-    for (const topic of topicsOf(facts, paper)) counts.set(topic, (counts.get(topic) ?? 0) + 1);
-  return counts;
+  return tally(papers.flatMap((paper) => [...topicsOf(facts, paper)]));
 }

@@ -2,6 +2,7 @@
 import { type CitationGraph, citersOf, referencesOf, unknownYear } from '../../../lineage/arrays/citation-graph.ts';
 import type { PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import { likeness } from '../../../lineage/similarity/likeness.ts';
+import { median } from '../../../model/arrays.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
 import { headingOf } from '../clusters/group-names.ts';
@@ -63,7 +64,7 @@ export async function unitsByCluster(
   if (parts.length < 2) return [{ title: 'Papers', papers: [...papers] }];
   const medianYear = (unit: CourseUnit): number => {
     const years = unit.papers.map((paper) => loaded.graph.years[paper]!).filter((year) => year !== unknownYear);
-    return years.sort((a, b) => a - b)[years.length >> 1] ?? 0;
+    return median(years) ?? 0;
   };
   return parts
     .map((part) => ({

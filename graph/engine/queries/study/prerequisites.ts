@@ -6,6 +6,7 @@ import { walkRows } from '../../../lineage/arrays/walk-rows.ts';
 import { withFoundations } from '../../../lineage/study/paper-foundations.ts';
 import { explain, type Why } from '../../../lineage/study/prerequisites-why.ts';
 import { beforeTopic } from '../../../lineage/study/topic-choice.ts';
+import { distinctBy } from '../../../model/arrays.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../../memory/loaded-graph.ts';
 import { onlyPaper, subjectTopic } from '../../names/topic-papers.ts';
@@ -64,9 +65,7 @@ export async function prerequisitesOf(
     related: related
       .map((paper) => ({ paper: beside.paper(paper), relevance: relevance(graph, roots, paper) }))
       .sort((a, b) => b.relevance - a.relevance),
-    papers: [...new Map([...papers.all(), ...beside.all()].map((paper) => [paper.id, paper])).values()].sort(
-      byYearThenId,
-    ),
+    papers: distinctBy([...papers.all(), ...beside.all()], ({ id }) => id).sort(byYearThenId),
     completeness: completenessOf(papers.all()),
     ...scopeIfAny(loaded),
   };

@@ -5,6 +5,7 @@ import { namesOfPaper } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
 import type { StudyPaper } from '../../../lineage/study/study-choice.ts';
 import { studyOrder, studyStages } from '../../../lineage/study/study-order.ts';
+import { addCount } from '../../../model/group-by.ts';
 import { headingOf } from '../clusters/group-names.ts';
 import type { SyllabusStage } from './syllabus.ts';
 
@@ -102,7 +103,7 @@ function mostFrequent(papers: readonly number[], topicsOf: (paper: number) => re
   const counts = new Map<string, number>();
   for (const paper of papers) {
     topicsOf(paper).forEach((topic, place) => {
-      counts.set(topic, (counts.get(topic) ?? 0) + (place === 0 ? 1 : 0.7));
+      addCount(counts, topic, place === 0 ? 1 : 0.7);
     });
   }
   return [...counts].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1))[0]?.[0];

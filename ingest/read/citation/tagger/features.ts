@@ -1,4 +1,6 @@
 /** Splits a reference into tokens and describes each by hashed features. Any change here needs new weights. */
+
+import { fnv1a } from '../../../../graph/model/hash.ts';
 import { givenNames, titleWords } from '../known-words.ts';
 import type { Opening } from '../opening.ts';
 
@@ -18,13 +20,6 @@ export function tokenize(text: string): Token[] {
 }
 
 export const featuresPerToken = 61;
-
-/** FNV-1a. */
-function hash(text: string): number {
-  let value = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) value = Math.imul(value ^ text.charCodeAt(at), 0x01000193);
-  return value;
-}
 
 function mix(a: number, b: number): number {
   const value = Math.imul(a ^ (a >>> 15), 0x85ebca6b) + b;
@@ -75,12 +70,12 @@ function wordOf(token: string): Word {
   const word = {
     lower,
     shape,
-    word: hash(isNumber ? shape : lower),
-    shapeHash: hash(shape),
-    kind: isNumber ? 1 : /^\p{L}/u.test(token) ? 0 : hash(shape),
+    word: fnv1a(isNumber ? shape : lower),
+    shapeHash: fnv1a(shape),
+    kind: isNumber ? 1 : /^\p{L}/u.test(token) ? 0 : fnv1a(shape),
     known: Number(givenNames.has(lower)) + 2 * Number(titleWords.has(lower)),
     affixes: [lower.slice(0, 2), lower.slice(0, 4), lower.slice(-2), lower.slice(-3), lower.slice(-4)].map((part) =>
-      isNumber ? 0 : hash(part),
+      isNumber ? 0 : fnv1a(part),
     ),
   };
   if (words.size >= maxRemembered) words.clear();

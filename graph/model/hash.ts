@@ -1,0 +1,6 @@
+/** Returns the 32-bit FNV-1a hash of a text. The trained models' weights are stored by it, so it must not change. */
+export function fnv1a(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return hash;
+}
