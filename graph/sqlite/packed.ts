@@ -25,6 +25,53 @@ type PackedPaper = readonly [
 type PackedReference = readonly [...Described, identifiers: number | Identifiers, print: PackedPrint, raw: string];
 
 export type ReferenceBody = Omit<ReferenceString, 'record' | 'order' | 'paper' | 'rule' | 'confidence'>;
+type ReferenceRow = ReferenceBody & Pick<ReferenceString, 'record' | 'order'>;
+
+/**
+ * Says for every field whether the array form keeps it, so a new field is a type error here until that is decided. A row with
+ * a value in a field marked `false` is stored as an object, at several times the size: use it only for rare fields.
+ */
+type PackedFields<Row> = { readonly [Field in keyof Row]-?: object extends Pick<Row, Field> ? boolean : true };
+
+const describedFields = {
+  title: true,
+  year: true,
+  venue: true,
+  authors: true,
+  identifiers: true,
+  print: true,
+} as const;
+const paperFields: PackedFields<StoredPaper> = {
+  ...describedFields,
+  id: true,
+  type: true,
+  titleStatus: true,
+  citationKey: true,
+  // These have one value in every plain stub, which `unpackPaper` fills in.
+  status: true,
+  shortNames: true,
+  publishedOn: true,
+  abstract: true,
+  url: true,
+  referencesStatus: true,
+  reportedReferenceCount: true,
+  formerKeys: false,
+  reportedCitationCount: false,
+  retracted: false,
+  notes: false,
+};
+const referenceFields: PackedFields<ReferenceRow> = {
+  ...describedFields,
+  record: true,
+  order: true,
+  raw: true,
+  influence: false,
+};
+
+function isPackable<Row extends object>(row: Row, fields: PackedFields<Row>): boolean {
+  for (const field in row) if (!fields[field] && row[field] !== undefined) return false;
+  return true;
+}
 
 /** An SQL expression for a field of a body in either form. */
 export function fieldOf(body: string, field: 'title' | 'year'): string {
@@ -34,9 +81,7 @@ export function fieldOf(body: string, field: 'title' | 'year'): string {
 /** Equal papers give equal texts. */
 export function packPaper(paper: StoredPaper): string {
   const { id, identifiers, print, type, titleStatus, citationKey } = paper;
-  const fields =
-    14 + Number(print !== undefined) + Number(titleStatus !== undefined) + Number(citationKey !== undefined);
-  if (!isPlainStub(paper) || Object.keys(paper).length !== fields) return canonicalJson(paper);
+  if (!isPlainStub(paper) || !isPackable(paper, paperFields)) return canonicalJson(paper);
   return JSON.stringify([
     paper.title,
     paper.year,
@@ -84,9 +129,9 @@ export function unpackPaper(id: string, body: unknown): StoredPaper {
 }
 
 /** Without its record and position, which are columns. */
-export function packReference(reference: ReferenceBody & Pick<ReferenceString, 'record' | 'order'>): string {
+export function packReference(reference: ReferenceRow): string {
   const { title, year, venue, authors, identifiers, print, raw } = reference;
-  if (Object.keys(reference).length !== (print === undefined ? 8 : 9))
+  if (!isPackable(reference, referenceFields))
     return JSON.stringify({ ...reference, record: undefined, order: undefined });
   const { length } = identifiers.doi ?? '';
   const named = isDoiAlone(identifiers) && doiAtEnd(raw, length) === identifiers.doi ? length : identifiers;

@@ -40,12 +40,18 @@ it('any paper comes back as it was packed, and a plain stub is an array', () => 
   );
 });
 
+it('a field that is present but undefined does not stop the packing', () => {
+  expect(packPaper({ ...stub, print: undefined, retracted: undefined } as never)).toBe(packPaper(stub));
+});
+
 it('any reference comes back as it was packed, and as an earlier release stored it', () => {
   const further = some({ print: some({ volume: text, pages: text }), influence: some({ mentions: fc.nat() }) });
   fc.assert(
     fc.property(fc.record({ ...described, title: fc.option(text), raw: text }), further, (own, more) => {
       const body = { ...own, ...more };
-      expect(unpackReference(packReference({ record: 'r', order: 1, ...body }))).toEqual(body);
+      const packed = packReference({ record: 'r', order: 1, ...body });
+      expect(unpackReference(packed)).toEqual(body);
+      expect(packed.startsWith('[')).toBe(more.influence === undefined);
       expect(unpackReference(JSON.stringify(body))).toEqual(body);
     }),
   );
