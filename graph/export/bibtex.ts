@@ -3,6 +3,7 @@
  * stand in is what the two dialects differ in.
  */
 import type { PaperType, StoredPaper } from '../index.ts';
+import { months } from '../model/months.ts';
 import { type CslName, others } from '../model/name-parts.ts';
 import { TakenKeys } from '../names/citation-keys.ts';
 import { type CslItem, publishedWhole, toCsl } from './csl.ts';
@@ -49,8 +50,6 @@ const genreKeys: Readonly<Record<string, string>> = {
   "Bachelor's thesis": 'bathesis',
   'Technical report': 'techreport',
 };
-
-const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 
 /** @param keys by paper id */
 export function toBibtex(

@@ -36,3 +36,8 @@ export class StemmaError extends Error {
 export function isStemmaError(error: unknown): error is StemmaError {
   return error instanceof StemmaError;
 }
+
+/** Returns the message of anything that was thrown. */
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,4 +1,5 @@
 /** The one parser for volume, issue and pages, as they are printed behind the title of a reference. */
+import { monthWord } from '../model/months.ts';
 
 export interface PrintedNumbers {
   readonly volume?: string;
@@ -14,12 +15,11 @@ interface Figure {
   readonly isBracketed: boolean;
 }
 
-const month = String.raw`(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sept?(?:ember)?|Oct(?:ober)?|Nov(?:ember)?|Dec(?:ember)?)\b\.?`;
 const year = String.raw`(?:1[6-9]\d\d|20[0-4]\d)`;
 const days = String.raw`\d\d? ?[-–] ?\d\d?`;
 /** A month with its days. */
 export const printedDates = new RegExp(
-  String.raw`\b(?:(?:${days}|(?<=[(.] ?)\d\d?) (?=${month},? ${year}))?${month}(?: ${days}\b| \d\d?\b)?`,
+  String.raw`\b(?:(?:${days}|(?<=[(.] ?)\d\d?) (?=${monthWord},? ${year}))?${monthWord}(?: ${days}\b| \d\d?\b)?`,
   'gi',
 );
 /** Where links, identifiers and remarks begin. */
@@ -63,7 +63,7 @@ export function readNumbers(printed: string): PrintedNumbers {
   const plain = figures.filter(({ isBracketed }) => !isBracketed);
   const last = plain.at(-1);
   // In ACM's "21, 7 (July 2019)" the second number is the issue; in "108, 1175 (1957)" it is the page.
-  const isIssue = plain.length === 2 && new RegExp(String.raw`, ${last!.value} \(${month}`).test(whole);
+  const isIssue = plain.length === 2 && new RegExp(String.raw`, ${last!.value} \(${monthWord}`).test(whole);
   const hasVolume = plain.length > 1 || labelled.volume !== undefined || labelled.issue !== undefined;
   const isAfterYear = last !== undefined && new RegExp(String.raw`\b${year}[,:] ${last.value}\W*$`).test(whole);
   const isBeforeIssue = labelled.issue !== undefined && plain.length === 1 && text.lastIndexOf(taken) > last!.start;

@@ -5,6 +5,7 @@
 import PQueue from 'p-queue';
 import { StemmaError, shorten } from '../../graph/index.ts';
 import { distinctBy } from '../../graph/model/arrays.ts';
+import { messageOf } from '../../graph/model/errors.ts';
 import type { TopicMeaning } from '../../graph/model/topic.ts';
 import type { IngestEvent, IngestStage, LineProgress, OnIngestEvent } from '../../ingest/index.ts';
 
@@ -159,7 +160,7 @@ export class Jobs {
       const report = await run(job.task, { onEvent: (event) => this.#note(job, event), signal });
       await this.#end(job, { status: 'done', report });
     } catch (error) {
-      const message = error instanceof Error ? error.message : String(error);
+      const message = messageOf(error);
       await this.#end(job, signal.aborted ? { status: 'cancelled' } : { status: 'failed', problem: message });
     }
   }

@@ -1,6 +1,7 @@
 /** References for the reader. "Copy" always fills the clipboard, and "Download" always saves a file. */
 import { effect, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { messageOf } from '../../graph/model/errors.ts';
 import type { SaidQuestion } from '../api/client.ts';
 import { useExplorer } from '../state/context.ts';
 import type { Explorer } from '../state/explorer.ts';
@@ -77,7 +78,7 @@ function HandOver({
       await give();
       said.value = done;
     } catch (error) {
-      said.value = error instanceof Error ? error.message : String(error);
+      said.value = messageOf(error);
     }
     if (said.value !== undefined) actions.announce(said.value);
   };

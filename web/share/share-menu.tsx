@@ -1,5 +1,6 @@
 /** Ways to pass on what is shown: its link, its picture, and one file for people without Stemma. */
 import { useSignal } from '@preact/signals';
+import { messageOf } from '../../graph/model/errors.ts';
 import { Stage } from '../map/stage.tsx';
 import { Menu } from '../panels/menu.tsx';
 import { copyText } from '../panels/tray/hand-over.ts';
@@ -38,7 +39,7 @@ function Ways({ close }: { close(): void }) {
       actions.announce(done);
       close();
     } catch (error) {
-      failure.value = error instanceof Error ? error.message : String(error);
+      failure.value = messageOf(error);
     }
     isBusy.value = false;
   };

@@ -1,5 +1,6 @@
 /** Papers being added: what was sent, how far it is, and what a person decides. It goes on while its panel is closed. */
 import { type ReadonlySignal, signal } from '@preact/signals';
+import { messageOf } from '../../graph/model/errors.ts';
 import type { AddingApi, Decision, JobReport, NewList, RunningJob } from '../api/adding-client.ts';
 import type { ListWithEntries } from '../api/client.ts';
 import { ApiError } from '../api/request.ts';
@@ -178,5 +179,5 @@ const isRunning = ({ status }: RunningJob) => status === 'waiting' || status ===
 
 function failureOf(error: unknown): AddedList['failure'] {
   if (error instanceof ApiError) return { message: error.message, hint: error.hint };
-  return { message: error instanceof Error ? error.message : String(error), hint: null };
+  return { message: messageOf(error), hint: null };
 }

@@ -3,6 +3,7 @@
  * pictures call. It knows neither of them; both read its signals.
  */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { messageOf } from '../../graph/model/errors.ts';
 import type { Api, Cluster, Leans, ListSummary, Paper, PaperDetails, SaidQuestion, Stats } from '../api/client.ts';
 import type { PapersRead } from '../api/papers-read.ts';
 import { ApiError } from '../api/request.ts';
@@ -170,7 +171,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     try {
       papersRead.value = await answer;
     } catch (error) {
-      announcement.value = error instanceof Error ? error.message : String(error);
+      announcement.value = messageOf(error);
     }
   }
   function loadAnswer(force = false) {

@@ -6,6 +6,7 @@ import { hash } from 'node:crypto';
 import { open, readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { writeWhole } from '../../files/write-whole.ts';
+import { messageOf } from '../../model/errors.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { encodeSnapshot, openSnapshot } from './snapshot-bytes.ts';
 
@@ -121,8 +122,4 @@ async function readWhole(file: string): Promise<ArrayBuffer> {
   } finally {
     await handle.close();
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

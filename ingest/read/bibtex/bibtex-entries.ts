@@ -1,3 +1,5 @@
+import { monthSpellings } from '../../../graph/model/months.ts';
+
 /**
  * Splits a BibTeX file into its entries and these into fields, as a person would: a missing comma, a stray or missing brace
  * or quote costs at most the field it stands in, never the entries behind it. Values stay LaTeX; abbreviations (`@string`)
@@ -28,8 +30,6 @@ export interface BibtexFile {
   readonly definitions: number;
 }
 
-const months =
-  'jan feb mar apr may jun jul aug sep oct nov dec january february march april june july august sept september october november december';
 // Not within a word: an address of mail is no entry.
 const entryStart = /(?<![\w.])@[ \t]*([a-z][a-z0-9_-]*)\s*([{(])/giy;
 const nextEntry = /^@[ \t]*[a-z][a-z0-9_-]*\s*[{(]\s*[^\s,{}"]*\s*[,=]/i;
@@ -51,7 +51,7 @@ export function splitBibtex(text: string): BibtexFile {
 
 class BibtexScanner {
   readonly #text: string;
-  readonly #strings = new Map<string, string>(months.split(' ').map((month) => [month, month]));
+  readonly #strings = new Map<string, string>(monthSpellings.map((name) => [name.toLowerCase(), name.toLowerCase()]));
   readonly #entries: BibtexEntry[] = [];
   readonly #comments: { line: number; text: string }[] = [];
   readonly #jabref: string[] = [];

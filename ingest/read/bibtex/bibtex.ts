@@ -5,6 +5,7 @@
 
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
+import { months } from '../../../graph/model/months.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
 import { plainText, prepareLatex, strippedLatex, verbatim } from '../csl/bibtex-latex.ts';
@@ -33,7 +34,6 @@ const kindsOfTypes: Readonly<Record<string, EntryKind>> = {
 };
 /** Blocks that describe no paper of their own. */
 const shared: ReadonlySet<string> = new Set(['xdata', 'set', 'bibnote', 'control', 'ieeetranbstctl']);
-const monthNames = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 /** Types of entries, and keys that biblatex has for them. */
 const genres: Readonly<Record<string, string | undefined>> = {
   phdthesis: 'PhD thesis',
@@ -206,7 +206,7 @@ function toCsl(
   if (venue !== undefined) properties.booktitle = prepareLatex(fields.get(venue)!.trim());
   // citation-js puts a subtitle behind this field only.
   if (properties.journal !== undefined) properties.journaltitle ??= properties.journal;
-  const month = monthNames.findIndex((name) => properties.month?.toLowerCase().startsWith(name));
+  const month = months.findIndex((name) => properties.month?.toLowerCase().startsWith(name));
   // citation-js takes the day only beside the number of a month.
   if (properties.day !== undefined && month >= 0) properties.month = String(month + 1);
   const { type } = entry;

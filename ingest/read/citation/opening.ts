@@ -1,4 +1,6 @@
 /** The authors at the start of a citation, and the year that follows them. */
+
+import { monthStart } from '../../../graph/model/months.ts';
 import type { CitationReading } from '../entry/read-item.ts';
 import { withByline } from './byline.ts';
 import { withGroup } from './group-author.ts';
@@ -14,7 +16,7 @@ export interface Opening {
 }
 
 export const yearBehindNames = new RegExp(
-  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:[,/\\d][^()]{0,20}| ?\\[\\d{4}\\])?\\)(?: ?\\[\\d{4}\\])?|(${yearPattern})[a-z]?(?:,\\s+(?:Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec)\\p{Ll}{0,6}(?=[.:,]))?(?=[.:,]|\\s[-–—]\\s|\\s\\p{Lu})|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
+  `^[\\s,.]*(?:\\(\\s*(${yearPattern})[a-z]?(?:[,/\\d][^()]{0,20}| ?\\[\\d{4}\\])?\\)(?: ?\\[\\d{4}\\])?|(${yearPattern})[a-z]?(?:,\\s+${monthStart}\\p{Ll}{0,6}(?=[.:,]))?(?=[.:,]|\\s[-–—]\\s|\\s\\p{Lu})|\\[?n\\.\\s?d\\.\\]?)[\\s.:,–—-]*`,
   'u',
 );
 

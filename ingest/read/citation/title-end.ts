@@ -1,4 +1,5 @@
 /** The grammar's end of a title without quotes: its first sentence, or what can only begin a venue. */
+import { monthStart } from '../../../graph/model/months.ts';
 
 export interface TitleAndVenue {
   readonly title: string;
@@ -25,7 +26,7 @@ const venueStart = new RegExp(
     String.raw`[.,;?!]\s+[Ii]n\s+(?=(?:the\s+)?(?:\p{Lu}|\d))|\s+In:?\s+(?=(?:the\s+)?(?:Proc|\d|[A-Z]{3,}(?![A-Z]*[a-z])))`,
     // "… (JMLR 2009)" at the end.
     String.raw`\s\((?=\p{Lu}[^()]{1,40}\s(?:19|20)\d\d\)\.?$)`,
-    String.raw`[.,;]\s+(?=Commun(?:ications|\.)|J\.\s|Journal\sof\s|Trans(?:actions|\.)\s|CoRR\b|arXiv\b|Springer\b|vol(?:ume|\.)\s?\d|pages?\s\d|pp\.|(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)[a-z]*\.?,?\s\d{4}|(?:19|20)\d\d\b(?![-–]\d|\s\p{Ll}{2}|:\s\p{L}))`,
+    String.raw`[.,;]\s+(?=Commun(?:ications|\.)|J\.\s|Journal\sof\s|Trans(?:actions|\.)\s|CoRR\b|arXiv\b|Springer\b|vol(?:ume|\.)\s?\d|pages?\s\d|pp\.|${monthStart}[a-z]*\.?,?\s\d{4}|(?:19|20)\d\d\b(?![-–]\d|\s\p{Ll}{2}|:\s\p{L}))`,
     // "…, OSDI 2006", "…, EuroSys '14".
     String.raw`[.,;]\s+(?=\p{Lu}[\p{L}&]*\p{Lu}[\p{L}&]*(?:\s\p{Lu}\p{L}+)?,?\s?(?:['’]\s?\d\d\b|(?:19|20)\d\d\b))`,
     String.raw`(?<!\b(?:by|of|in|since|to|for))\s+(?=\(?(?:19|20)\d\d\)?\s*[.,]?$)`,

@@ -1,3 +1,5 @@
+import { messageOf } from '../../../graph/model/errors.ts';
+
 /** Finds the objects of a JSON list in its text, so that each keeps its line and a broken one does not sink the others. */
 export interface JsonElement {
   /** From 1. */
@@ -31,7 +33,7 @@ function element(raw: string, line: number): JsonElement {
   try {
     return { line, raw, value: JSON.parse(raw) as Readonly<Record<string, unknown>>, problem: null };
   } catch (error) {
-    return { line, raw, value: undefined, problem: error instanceof Error ? error.message : String(error) };
+    return { line, raw, value: undefined, problem: messageOf(error) };
   }
 }
 

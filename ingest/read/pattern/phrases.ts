@@ -1,4 +1,6 @@
 /** What a piece of text looks like by itself: people, a venue with a date, a sentence, a title. */
+
+import { monthWord } from '../../../graph/model/months.ts';
 import { givenNames, pinyinName, titleWords, wordEnding } from '../citation/known-words.ts';
 import { namesOnly } from '../citation/names.ts';
 import { isVenue, yearPattern } from '../citation/publication.ts';
@@ -8,8 +10,7 @@ const smallWords =
   'an?|and|as|at|by|for|from|in|into|of|on|or|the|to|via|with|without|using|through|over|under|between';
 const smallWord = new RegExp(`^(?:${smallWords}|&)$`, 'i');
 const openEnd = new RegExp(`(?:^|\\s)(?:${smallWords}|is|are|like|[Ss]ee|read|our|this)\\s*$`);
-const month =
-  /\b(?:jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)\b\.?/gi;
+const month = new RegExp(String.raw`\b${monthWord}`, 'gi');
 const publicationWord =
   /^(?:(?:ar|bior|medr|chemr)xiv|preprint|oral|spotlight|poster|highlight|findings|workshops?|conference|journal|best|award|papers?|track|short|long|accepted|published|submitted|appear|vol|volume|no|pp|pages|thesis|dissertation|masters?|tech|technical|report|th|st|nd|rd)$/i;
 const venueOpening =

@@ -2,6 +2,7 @@
 import { fold } from '../../../graph/model/folding.ts';
 import { addCount } from '../../../graph/model/group-by.ts';
 import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { monthStart } from '../../../graph/model/months.ts';
 import { givenNames, titleWords } from '../citation/known-words.ts';
 import { isSurname } from '../citation/name-forms.ts';
 import type { LineJoiner } from './join-lines.ts';
@@ -149,7 +150,7 @@ export function readIdentifiers(lines: readonly Line[], joiner: LineJoiner): Ide
 }
 
 const year = '((?:19|20)\\d\\d)(?!\\d)';
-const month = '\\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}\\.?';
+const month = String.raw`\b${monthStart}[a-z]{0,6}\.?`;
 /** The most reliable first. */
 const yearStatements = [
   `\\bpublished\\b.{0,40}?${year}`,

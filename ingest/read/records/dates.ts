@@ -1,10 +1,10 @@
 /** Dates in the spellings of spreadsheets and databases. */
+import { months } from '../../../graph/model/months.ts';
 
 /** Year, then month and day as far as they are certain; empty when not even the year is. */
 export type DateParts = readonly number[];
 export type DateOrder = 'day-first' | 'month-first' | 'unknown';
 
-const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const yearLast = /^(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4})(?!\d)/;
 const anyYear = /(?<!\d)(?:1[4-9]|20)\d\d(?!\d)/;
 const dayMs = 86_400_000;

@@ -1,4 +1,6 @@
 /** Items of Zotero's own JSON (its API's, and "Better BibTeX JSON") as CSL items. */
+
+import { months } from '../../../graph/model/months.ts';
 import { withoutMarkup } from '../../titles.ts';
 import type { CslLike } from '../csl/citation-js.ts';
 import { type CslContext, cslEntry } from '../csl/csl-entry.ts';
@@ -52,7 +54,6 @@ const containers = [
 ];
 const publishers = ['university', 'institution', 'publisher', 'repository'];
 const titles = ['title', 'caseName', 'nameOfAct', 'subject'];
-const months = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 const editing = new Set(['editor', 'seriesEditor', 'translator', 'reviewedAuthor', 'bookAuthor']);
 /** Parts of a Zotero library that are no items. */
 const parts = new Set(['attachment', 'note', 'annotation']);

@@ -6,6 +6,7 @@ import type { MappedRecord } from '../shared/api-source.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
+  dropped,
   type Mapped,
   type MappingContext,
   plausibleYear,
@@ -104,11 +105,6 @@ function mapEntry(value: unknown, context: MappingContext, drops: Drop[]): Mappe
       ...(isWithdrawn(data['arxiv:comment'], data.summary) ? { retracted: true as const } : {}),
     },
   };
-}
-
-function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
-  drops.push({ what, reason });
-  return null;
 }
 
 /** A withdrawn paper keeps its entry; the authors' comment or what stands in place of the abstract says so. */

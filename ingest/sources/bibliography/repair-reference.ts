@@ -1,8 +1,10 @@
 /** Repairs references whose fields another program cut wrongly. The printed line is never changed. */
+
+import { monthStart } from '../../../graph/model/months.ts';
 import type { SourceReference } from '../../evidence.ts';
 import { readCitation } from '../../read/citation/read-citation.ts';
 
-const month = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\\.?';
+const month = String.raw`${monthStart}[a-z]*\.?`;
 /** Where a title runs on into the rest of its reference. */
 const overrun = new RegExp(
   [

@@ -7,6 +7,7 @@ import type { MappedRecord } from '../shared/api-source.ts';
 import { plainAbstract, plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
+  dropped,
   identifiersOf,
   type Mapped,
   type MappingContext,
@@ -126,11 +127,6 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
     // Absence means that nobody deposited a list, not that there is none.
     references: references ?? [],
   };
-}
-
-function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
-  drops.push({ what, reason });
-  return null;
 }
 
 /** Its preprints, or the paper that it became. A preprint of several papers is none of them. */

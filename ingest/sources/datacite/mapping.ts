@@ -7,6 +7,7 @@ import type { MappedRecord } from '../shared/api-source.ts';
 import { plainAbstract, plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
+  dropped,
   identifiersOf,
   type Mapped,
   type MappingContext,
@@ -95,11 +96,6 @@ function mapDoi(value: unknown, context: MappingContext, drops: Drop[]): MappedR
     },
     references,
   };
-}
-
-function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
-  drops.push({ what, reason });
-  return null;
 }
 
 /** The main title is the one without a type; the others are translations and subtitles. */

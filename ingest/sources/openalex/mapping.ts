@@ -8,6 +8,7 @@ import { plainText } from '../shared/plain-text.ts';
 import {
   citationCount,
   type Drop,
+  dropped,
   identifiersOf,
   lastSegment,
   type Mapped,
@@ -116,11 +117,6 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
 /** OpenAlex: an author's profile may have the name in another script than the paper prints. */
 function printedName(ofProfile: string | null | undefined, onPaper: string | null | undefined) {
   return ofProfile == null || /[^\P{L}\p{Script=Latin}]/u.test(ofProfile) ? onPaper || ofProfile : ofProfile;
-}
-
-function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
-  drops.push({ what, reason });
-  return null;
 }
 
 /** Only ids, sorted by id: the order of the paper's list is lost. What they are called is looked up by who needs it. */

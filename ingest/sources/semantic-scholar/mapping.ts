@@ -10,6 +10,7 @@ import { plainText } from '../shared/plain-text.ts';
 import {
   citationCount,
   type Drop,
+  dropped,
   identifiersOf,
   type Mapped,
   type MappingContext,
@@ -188,11 +189,6 @@ function mapPaper(value: unknown, context: MappingContext, drops: Drop[]): Mappe
     },
     ...(references === undefined ? {} : { references }),
   };
-}
-
-function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
-  drops.push({ what, reason });
-  return null;
 }
 
 /** About a third have no `paperId`, only what was printed. */

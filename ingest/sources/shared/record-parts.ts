@@ -17,6 +17,12 @@ export interface Drop {
   readonly reason: DropReason;
 }
 
+/** Notes that a part of an answer was left out, and returns null in its place. */
+export function dropped(drops: Drop[], what: string, reason: Drop['reason']): null {
+  drops.push({ what, reason });
+  return null;
+}
+
 export type DropReason =
   | 'no-id'
   | 'no-title'

@@ -2,6 +2,7 @@
 
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { messageOf } from '../../../graph/model/errors.ts';
 import { topicIn } from '../../../graph/model/topic.ts';
 import type { NewList } from '../../api/adding-client.ts';
 import type { Adding } from '../../state/adding.ts';
@@ -51,7 +52,7 @@ export function AddingForm({ adding, text }: Props) {
       for await (const lists of batches) await adding.add(lists);
       await finishField(explorer, adding);
     } catch (error) {
-      failure.value = error instanceof Error ? error.message : String(error);
+      failure.value = messageOf(error);
     }
   };
   useSignalEffect(() => {

@@ -1,6 +1,7 @@
 /** A line whose paper is not sure: its candidates, and a search for others. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { messageOf } from '../../../graph/model/errors.ts';
 import type { Candidate, Decision } from '../../api/adding-client.ts';
 import type { Entry, Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
@@ -34,7 +35,7 @@ export function OpenLine({ entry, candidates, onSettle, onReject }: Props) {
     try {
       await onSettle(entry, decision, said);
     } catch (error) {
-      failure.value = error instanceof Error ? error.message : String(error);
+      failure.value = messageOf(error);
     }
     isBusy.value = false;
   };

@@ -1,6 +1,7 @@
 /** The orders in which a reader may want papers, and the filter of a wide list. Pure. */
 
 import { citationsWorldwide } from '../../../graph/model/coverage.ts';
+import { foldLetters } from '../../../graph/model/folding.ts';
 import type { Paper } from '../../api/client.ts';
 
 export const listOrders = ['most cited first', 'oldest first', 'newest first'] as const;
@@ -26,17 +27,15 @@ export interface PaperFilter {
   readonly without: { has(id: string): boolean } | null;
 }
 
-const folded = (text: string): string => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-
 /** Keeps papers that have every word in their title, name, authors, venue or year, whatever its case and accents. */
 export function filtered<Row extends { readonly paper: Paper }>(rows: readonly Row[], filter: PaperFilter): Row[] {
   const { from, to, without } = filter;
-  const words = folded(filter.words).match(/[\p{L}\p{N}]+/gu) ?? [];
+  const words = foldLetters(filter.words).match(/[\p{L}\p{N}]+/gu) ?? [];
   return rows.filter(({ paper: { id, title, shortName, authors, venue, year } }) => {
     if (without?.has(id)) return false;
     if ((from ?? to) !== null && (year === null || year < (from ?? year) || year > (to ?? year))) return false;
     if (words.length === 0) return true;
-    const text = folded([title, shortName, venue, year, ...authors.map(({ name }) => name)].join(' '));
+    const text = foldLetters([title, shortName, venue, year, ...authors.map(({ name }) => name)].join(' '));
     return words.every((word) => text.includes(word));
   });
 }

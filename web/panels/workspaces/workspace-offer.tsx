@@ -1,6 +1,7 @@
 /** Offers a workspace of its own to a paper, list or topic that has nothing to do with the others. One click moves and opens it. */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
+import { messageOf } from '../../../graph/model/errors.ts';
 import { createAddingApi } from '../../api/adding-client.ts';
 import { type Workspace, workspacesApi } from '../../api/workspaces-client.ts';
 import { createOwnWorkspace, type JustAdded, justAdded } from '../../state/own-workspace.ts';
@@ -29,7 +30,7 @@ export function WorkspaceOffer({ given, list, isWhole, name, isBesideAnswer = fa
       if (isWhole) await createAddingApi().remove(list.id);
       location.assign(created.current.path + answer.current);
     } catch (error) {
-      failure.value = error instanceof Error ? error.message : String(error);
+      failure.value = messageOf(error);
       isBusy.value = false;
     }
   };
