@@ -1,5 +1,6 @@
 /** Orders the branches of a family tree, the same way in every drawing of it. */
 import type { Citation } from '../model/citation.ts';
+import { clamp } from '../model/clamp.ts';
 
 const listedWeight = 3;
 const minStrength = 0.05;
@@ -38,7 +39,7 @@ export function withStrengths<T extends TreeAnswer>({
     const stated =
       how === undefined ? mentions !== undefined && mentions > 1 : !['background', 'compares'].includes(how);
     const near = how === undefined ? (nearnessOf(citation.citing, citation.cited) ?? 0) / fullNearness : 0;
-    return { ...citation, strength: stated ? 1 : Math.max(minStrength, Math.min(1, near)) };
+    return { ...citation, strength: stated ? 1 : clamp(near, minStrength, 1) };
   });
 }
 

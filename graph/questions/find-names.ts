@@ -2,6 +2,8 @@
  * Finds the names in a clause. The tagger says which words look like a name, and the graph which runs of them are one.
  * Only an exact name may include words that look like part of the question.
  */
+
+import { clamp } from '../model/clamp.ts';
 import { fold } from '../model/folding.ts';
 import { grammarWords } from '../model/words.ts';
 import type { Lookups } from './lookups.ts';
@@ -166,10 +168,7 @@ function candidatesIn(words: readonly Word[], odds: readonly number[], titles: R
       // A whole title is stronger evidence with each of its words.
       const isTitle = own.length > 2 && titles.has(foldedText(part).replaceAll(' s ', 's '));
       const allowed = allowance + (isTitle ? 2 * own.length - 3 : own.length > 1 ? 2 : 0);
-      const score = own.reduce(
-        (sum, each) => sum + Math.min(each + allowed, Math.max(0.2, Math.min(each, maxOdds))),
-        0,
-      );
+      const score = own.reduce((sum, each) => sum + Math.min(each + allowed, clamp(each, 0.2, maxOdds)), 0);
       const edge = Math.min(own[0]!, own.at(-1)!);
       // "Paxos vs Raft" is the name of a paper too, and the comparison is meant.
       const isPair = own.length < 6 && part.some(({ folded }) => folded === 'vs' || folded === 'versus');

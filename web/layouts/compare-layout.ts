@@ -2,6 +2,8 @@
  * Two papers or topics one above the other in the middle; left of them what they rest on, right of them what was built on them. The
  * upper part belongs to the first alone, the lower one to the second, the band between to both.
  */
+
+import { clamp } from '../../graph/model/clamp.ts';
 import { cutText, type Measure, wrapText } from './wrap-text.ts';
 
 export interface CompareItem {
@@ -86,7 +88,7 @@ export function compareLayout<Item extends CompareItem>(
   size: CompareSize,
 ): CompareScene<Item> {
   const sizes = size.isNarrow ? narrow : wide;
-  const column = Math.max(110, Math.min(sizes.column, (size.width - sizes.middle) / 2 - sizes.side));
+  const column = clamp((size.width - sizes.middle) / 2 - sizes.side, 110, sizes.column);
   const counts = input.restOn.map(({ items }, at) =>
     Math.min(sizes.items, Math.max(1, items.length, input.buildOn[at]!.items.length)),
   );
@@ -97,7 +99,7 @@ export function compareLayout<Item extends CompareItem>(
   const titleHeight = sizes.title + (isStacked ? totalHeight : 0);
   const fixed = 3 * (titleHeight + sizes.padding);
   const rows = counts.reduce((sum, count) => sum + count, 0);
-  const row = Math.max(sizes.leastRow, Math.min(sizes.row, (size.height - fixed) / rows));
+  const row = clamp((size.height - fixed) / rows, sizes.leastRow, sizes.row);
   const spare = Math.max(0, (size.height - fixed - rows * row) / 3);
   const heights = counts.map((count) => titleHeight + sizes.padding + count * row + spare);
   const tops = heights.map((_, at) => heights.slice(0, at).reduce((sum, height) => sum + height, 0));
@@ -216,7 +218,7 @@ function partingOf(
 ): CompareScene<CompareItem>['parting'] {
   if (text === '') return null;
   // Narrow enough to leave the curves at its sides in view.
-  const width = Math.max(132, Math.min(196, room * 0.5));
+  const width = clamp(room * 0.5, 132, 196);
   const lines = wrapText(text, width - 24, measure, 9);
   const height = (lines.length + 1) * partingLine + 16;
   return { x: x - width / 2, y: (top + bottom - height) / 2, width, height, lines };

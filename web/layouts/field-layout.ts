@@ -4,6 +4,7 @@
  * Pure: same input, same picture.
  */
 
+import { clamp } from '../../graph/model/clamp.ts';
 import { addTo, groupBy, tally } from '../../graph/model/group-by.ts';
 import { type LanePaper, placeInLane, rowsForMarks, rowsForNames } from './lane-grid.ts';
 import type { Lane, PlacedNode, Scene, StageSize } from './scene.ts';
@@ -169,7 +170,7 @@ function sharedRows({ lanes, room, cells, spill }: Grid): number[] {
   const wishes = lanes.map(({ items, least }) => rowsForNames(items, cells, spill) - least);
   const wished = wishes.reduce((sum, wish) => sum + wish, 0);
   const left = room - lanes.reduce((sum, { least }) => sum + least, 0);
-  const share = Math.max(0, Math.min(1, left / Math.max(1, wished)));
+  const share = clamp(left / Math.max(1, wished), 0, 1);
   let owed = 0;
   return lanes.map(({ least }, at) => {
     const extra = wishes[at]! * share + owed;

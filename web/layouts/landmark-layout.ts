@@ -2,6 +2,8 @@
  * The field at a glance. From top to bottom a lane has flags with names and titles, the marks of its landmarks, and the
  * other papers as dots. Lines of descent sag below the marks, so none meets a flag. Pure.
  */
+
+import { clamp } from '../../graph/model/clamp.ts';
 import { groupBy } from '../../graph/model/group-by.ts';
 import { type FieldOptions, type FieldPaper, lanesOf } from './field-layout.ts';
 import type { Lane, PlacedNode, Scene } from './scene.ts';
@@ -40,7 +42,7 @@ export function landmarkLayout(
   const room = laneHeight - head;
   const titleLines = room < 64 ? 1 : 2;
   const dotsHeight = Math.max(9, Math.min(room - (titleLines + 1) * flagLine - 2 * maxRadius - 4, room / 3));
-  const pitch = Math.min(8, Math.max(4.5, dotsHeight / 4));
+  const pitch = clamp(dotsHeight / 4, 4.5, 8);
   const dated = groupBy(
     lanes.flatMap((lane) => lane.papers),
     ({ year }) => year!,
@@ -108,7 +110,7 @@ function chooseLandmarks<T extends LandmarkPaper>(
 ): Sides<T> {
   const titled = papers.filter(({ hasTitle }) => hasTitle);
   const last = Math.max(...titled.map(({ year }) => year!));
-  const better = papers.slice(0, Math.min(40, Math.max(6, papers.length / 2)));
+  const better = papers.slice(0, clamp(papers.length / 2, 6, 40));
   const wanted = [
     papers[0],
     papers[1],

@@ -4,6 +4,7 @@
  * their root, so that they cannot be taken for papers that build on it.
  */
 import { branchRanks } from '../../graph/layout/stemma-rows.ts';
+import { clamp } from '../../graph/model/clamp.ts';
 import { groupBy } from '../../graph/model/group-by.ts';
 import type { PlacedNode, Scene } from './scene.ts';
 import { linesOf, type StemmaInput, stemmaRadius } from './stemma-layout.ts';
@@ -21,7 +22,7 @@ const leastLabelShare = 0.45;
 export function outlineLayout(papers: readonly StemmaInput[], options: OutlineOptions): Scene {
   const order = withOlderAbove(inOutlineOrder(papers));
   const deepest = Math.max(1, ...order.map(({ depth }) => depth));
-  const step = Math.max(5, Math.min(20, ((1 - leastLabelShare) * options.width) / deepest));
+  const step = clamp(((1 - leastLabelShare) * options.width) / deepest, 5, 20);
   const nodes = order.map(
     ({ paper, depth }, row): PlacedNode => ({
       id: paper.id,

@@ -2,6 +2,8 @@
  * How one paper led to another, from left to right: the best chain straight on top, others below it, each step with a sentence
  * under its line, each paper with its name above its mark.
  */
+
+import { clamp } from '../../graph/model/clamp.ts';
 import { type Lane, pathLanes } from './path-lanes.ts';
 import { roundedPath } from './rounded-path.ts';
 import { cutText, type Measure, wrapText } from './wrap-text.ts';
@@ -89,7 +91,7 @@ export function pathLayout(input: PathInput, size: PathSize): PathScene {
   const xOf = (id: string) => margin.left + places.get(id)! * step;
   const measured = lanes.map((lane, at) => measureLane(lane, at === 0, input, xOf, size));
   const used = measured.reduce((sum, { above, below }) => sum + above + below, margin.top + margin.bottom);
-  const spare = Math.min(mostBetweenLanes, Math.max(14, (size.height - used) / (lanes.length + 1)));
+  const spare = clamp((size.height - used) / (lanes.length + 1), 14, mostBetweenLanes);
   const marks: PathMark[] = [];
   const lines: PathLine[] = [];
   const placed = new Map<string, PathMark>();

@@ -3,6 +3,8 @@
  * it comes from. Stages are bands. Papers that the plan rests on and leaves out stand above their first heir.
  * A text begins right of the branches that would cross it, and lines of years pause behind texts.
  */
+
+import { clamp } from '../../graph/model/clamp.ts';
 import type { Box } from './free-places.ts';
 import { planColumns } from './plan-columns.ts';
 import { roundedPath } from './rounded-path.ts';
@@ -90,7 +92,7 @@ export function planLayout({ stages, basis }: PlanInput, size: PlanSize): PlanSc
   const rows = withBasis(stages, basis);
   const isBasis = new Set(basis.map(({ id }) => id));
   const room = size.height - sizes.axis - stages.length * sizes.title;
-  const rowHeight = Math.max(sizes.leastRow, Math.min(sizes.greatestRow, room / Math.max(1, rows.length)));
+  const rowHeight = clamp(room / Math.max(1, rows.length), sizes.leastRow, sizes.greatestRow);
   const noteLines = size.isNarrow ? 0 : rowHeight >= 54 ? 2 : 1;
   const columns = planColumns(rows);
   const byId = new Map(rows.map((row) => [row.id, row]));

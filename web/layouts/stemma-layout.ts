@@ -3,6 +3,7 @@
  * allows, rows as its height does.
  */
 import type { StemmaSpacing } from '../../graph/layout/stemma-rows.ts';
+import { clamp } from '../../graph/model/clamp.ts';
 import { type BothWaysRows, bothWaysRows, bothWaysWidth, placeable } from './both-ways.ts';
 import type { PlacedLine, PlacedNode, Scene, StageSize } from './scene.ts';
 
@@ -92,7 +93,7 @@ function fitted(widthWith: (spacing: StemmaSpacing) => number, room: number): St
 
 function heightOf(rowCount: number, options: StemmaOptions): number {
   const { leastRow, greatestRow } = options;
-  return Math.max(leastRow, Math.min(greatestRow, roomFor(options) / Math.max(1, rowCount)));
+  return clamp(roomFor(options) / Math.max(1, rowCount), leastRow, greatestRow);
 }
 
 function roomFor({ height, marginTop }: StemmaOptions): number {

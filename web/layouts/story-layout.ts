@@ -1,4 +1,6 @@
 /** Places a story from top to bottom, one paper a row. The main path is one straight line; each key route has a lane beside it. */
+
+import { clamp } from '../../graph/model/clamp.ts';
 import { type Point, roundedPath } from './rounded-path.ts';
 
 export interface StoryInput {
@@ -42,7 +44,7 @@ export function storyLayout(
   height: number,
 ): StoryScene {
   const spare = height - 2 * margin - rows.reduce((sum, row) => sum + row.height, 0);
-  const gap = Math.max(minGap, Math.min(maxGap, Math.floor(spare / rows.length)));
+  const gap = clamp(Math.floor(spare / rows.length), minGap, maxGap);
   const marks = new Map<string, Point>();
   let y = margin + gap / 2;
   for (const row of rows) {

@@ -1,5 +1,6 @@
 /** Lets marks move to their places when the subjects come after the picture: who looks at a paper does not lose it. */
 import type { Core } from 'cytoscape';
+import { clamp } from '../../graph/model/clamp.ts';
 import type { Point } from '../layouts/rounded-path.ts';
 
 const duration = 450;
@@ -29,7 +30,7 @@ export function glide(cy: Core, from: ReadonlyMap<string, Point>, done: () => vo
   const begin = performance.now();
   let frame = 0;
   const step = (now: number) => {
-    const passed = Math.max(0, Math.min(1, (now - begin) / duration));
+    const passed = clamp((now - begin) / duration, 0, 1);
     place(passed * passed * (3 - 2 * passed));
     if (passed < 1) frame = requestAnimationFrame(step);
     else done();

@@ -1,4 +1,6 @@
 /** The lines under the papers: what each builds on most in the field, the branches of a family tree, the edges of a network. */
+
+import { clamp } from '../../graph/model/clamp.ts';
 import { groupBy } from '../../graph/model/group-by.ts';
 import { childOf, linePath, parentOf } from '../layouts/line-path.ts';
 import { isTree } from '../layouts/scene.ts';
@@ -26,9 +28,9 @@ export function lineShapes({ kind, scene, looks, highlighted }: MapModel, colors
 
 /** Many lines are a fog unless each is lighter. */
 function fieldLineOpacity(lines: number): number {
-  return Math.min(0.5, Math.max(0.25, 150 / Math.max(1, lines)));
+  return clamp(150 / Math.max(1, lines), 0.25, 0.5);
 }
 
 export function edgeOpacity(edges: number): number {
-  return Math.min(0.55, Math.max(0.1, 6 / Math.sqrt(edges)));
+  return clamp(6 / Math.sqrt(edges), 0.1, 0.55);
 }

@@ -9,6 +9,7 @@
  * precision of .33. Fitted weights do worse on papers that they were not fitted to.
  */
 import type { CitationKind } from '../../model/citation.ts';
+import { clamp } from '../../model/clamp.ts';
 import { type CitationGraph, citersOf, referencesOf, unknownYear } from '../arrays/citation-graph.ts';
 import { commonCount } from '../arrays/sorted-numbers.ts';
 import { descentKinds, weightedMentions } from '../facts/citation-strength.ts';
@@ -173,7 +174,7 @@ export class Descent {
   #yearsSince(older: number): number {
     const [from, to] = [this.#graph.years[older]!, this.#graph.years[this.#newer]!];
     if (from === unknownYear || to === unknownYear) return unknownYearsBetween;
-    return Math.min(Math.max(0, to - from), mostYearsBetween);
+    return clamp(to - from, 0, mostYearsBetween);
   }
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { median } from '../../model/arrays.ts';
+import { clamp } from '../../model/clamp.ts';
 import { type CitationGraph, referenceCount, referencesOf, timesCited, unknownYear } from '../arrays/citation-graph.ts';
 import { type PaperWeight, withSums } from '../arrays/weighted-papers.ts';
 import { isWork, type PaperFacts, renown } from '../facts/paper-facts.ts';
@@ -104,7 +105,7 @@ export function asFoundations({ years }: CitationGraph, works: readonly TopicWor
   const known = works.slice(0, 50).flatMap(({ paper }) => (years[paper] === unknownYear ? [] : years[paper]!));
   const usual = median(known) ?? 0;
   const age = (paper: number): number =>
-    years[paper] === unknownYear ? 0 : Math.max(-maxAge, Math.min(maxAge, usual - years[paper]!));
+    years[paper] === unknownYear ? 0 : clamp(usual - years[paper]!, -maxAge, maxAge);
   return works
     .map((work) => ({ ...work, standing: work.standing * 2 ** (age(work.paper) / doublingYears) }))
     .sort((a, b) => b.standing - a.standing || a.paper - b.paper);

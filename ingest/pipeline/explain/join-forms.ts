@@ -1,4 +1,6 @@
 /** The surest chain that ties the forms of one work together, told with the rules that the merge goes by. */
+
+import { clamp } from '../../../graph/model/clamp.ts';
 import { identifierKeys } from '../../../graph/model/identifiers.ts';
 import { compareDescriptions } from '../../works/compare/compare.ts';
 import type { Form } from '../../works/forms/forms.ts';
@@ -74,7 +76,7 @@ function linkOf(form: Form, other: Form, { decided, storedRule }: Context): Link
   if (form.titleId === other.titleId) return { rule: 'title-id', strength: 4, detail: '' };
   const verdict = compareDescriptions(form.comparable, other.comparable);
   const rule = recordRule(form, other, verdict);
-  if (rule !== null) return { rule, strength: 2 + Math.max(0, Math.min(1, verdict.rank)), detail: '' };
+  if (rule !== null) return { rule, strength: 2 + clamp(verdict.rank, 0, 1), detail: '' };
   if (isRetitled(form, other)) return { rule: 'retitled', strength: 1.6, detail: '' };
   if (isSameLocation(form.locator, other.locator)) return { rule: 'location', strength: 1.5, detail: '' };
   const byPlace = placeRule(form, other);

@@ -1,5 +1,6 @@
 /** Splits a reference into tokens and describes each by hashed features. Any change here needs new weights. */
 
+import { clamp } from '../../../../graph/model/clamp.ts';
 import { fnv1a } from '../../../../graph/model/hash.ts';
 import { givenNames, titleWords } from '../known-words.ts';
 import type { Opening } from '../opening.ts';
@@ -187,8 +188,8 @@ export function featuresOf(tokens: readonly Token[], opening: Opening | null): I
     add(next?.last ?? 0, Math.min(Math.abs(kind), 2));
     add(bucket(pieces.length - index - 1), kind);
     add(trust, Math.sign(at - body));
-    add(trust, Math.max(-2, Math.min(at - body, 3)), shapeHash);
-    add(trust, Math.max(-1, Math.min(index - (pieceAt[body] ?? 0), 3)), kind);
+    add(trust, clamp(at - body, -2, 3), shapeHash);
+    add(trust, clamp(index - (pieceAt[body] ?? 0), -1, 3), kind);
     if (own.shape === ')' || own.shape === ']') brackets = Math.max(0, brackets - 1);
     if (own.shape === '.' && (tokens[at - 1]?.text.length ?? 0) > 3) sentences++;
   });
