@@ -103,11 +103,17 @@ export async function findNames(
     const end = to - Number(!isFree(to) && isPlain(to - 1));
     if (start < end) names.push({ start, end, text: nameOf(words.slice(start, end)), meanings: [] });
   }
-  return joinUnknown(
+  const joined = joinUnknown(
     names.sort((a, b) => a.start - b.start),
     words,
     (at) => odds[at]! >= likelyOdds || !knows(words[at]!.folded) || continuesTopic(at),
   );
+  // A word of grammar may end a term: "land use".
+  const whole = async (name: Name): Promise<Name> =>
+    name.part !== undefined && (await lookups.isInTitles(name.text))
+      ? { ...name, meanings: await lookups.topic(name.text) }
+      : name;
+  return Promise.all(joined.map(whole));
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Reads one clause: takes out its qualifiers, finds its names, and lets the model say what is asked of them. */
+import { closingTerm } from './closing-term.ts';
 import { doubtfulOdds, findNames, joinsTwo, likelyOdds, type Name } from './find-names.ts';
 import { type Intent, intentRules } from './intents.ts';
 import { type NamedList, takeLists } from './list-names.ts';
@@ -53,7 +54,10 @@ export async function readClause(typed: readonly Word[], reader: Reader, variati
   const isOutside = (word: Word): boolean =>
     word.folded === 'L' || isQuoted(word) || variation.plain?.includes(word) === true;
   const tagged = variation.mayBeStatement ? model.nameOdds(words) : nameOdds(words, model);
-  const odds = tagged.map((each, at) => (isOutside(words[at]!) ? -Infinity : each));
+  const term = await closingTerm(words, tagged, lookups, model);
+  const odds = tagged.map((each, at) =>
+    isOutside(words[at]!) ? -Infinity : at < term ? each : Math.max(each, likelyOdds),
+  );
   const names = await findNames(words, odds, lookups, model);
   const frame = words.flatMap(({ folded }, at) => {
     const name = names.find(({ start, end }) => start <= at && at < end);

@@ -81,13 +81,15 @@ async function titledAs(text: string, words: readonly Word[], { model, lookups }
 async function asBareTopic(
   words: readonly Word[],
   read: Understanding,
-  { lookups }: Reader,
+  { model, lookups }: Reader,
 ): Promise<Understanding | undefined> {
-  if (words.length < 2 || words.length > maxTopicWords || read.is === 'several') return undefined;
-  if (words.some(({ folded }) => grammarWords.has(folded))) return undefined;
+  if (words.length > maxTopicWords || read.is === 'several') return undefined;
+  if ([words[0]!, words.at(-1)!].some(({ folded }) => grammarWords.has(folded))) return undefined;
   const question = read.is === 'understood' ? read.question : undefined;
-  if (question !== undefined && (question.of === undefined || question.ask === 'paper')) return undefined;
   const name = nameOf(words);
+  // "Clusters" and "list" are commands, and "refinement" is none.
+  if (words.length === 1 && (question !== undefined || model.isCommon(words[0]!.folded))) return undefined;
+  if (question?.ask === 'paper' && (question.of?.kind !== 'topic' || question.of.text === name)) return undefined;
   const [topic] = (await lookups.isInTitles(name)) ? await lookups.topic(name) : [];
   if (topic === undefined || (topic.subject.thin && question !== undefined)) return undefined;
   return { is: 'understood', question: aboutIt(topic).question, also: question ? [question] : [] };

@@ -18,11 +18,13 @@ export function matchPaper(folded: string, paper: CountedPaper): PaperMatch | nu
   const isTitle = paper.titleStatus !== 'missing' || paper.title.includes(',');
   if (isTitle && titles.some((one) => withoutArticle(one) === withoutArticle(folded))) return 'title';
   const words = contentWords(folded);
-  const surnames = paper.authors.flatMap((author) => fold(surname(author)).split(' '));
-  const people = words.filter((word) => surnames.includes(word));
+  const names = paper.authors.map((author) => fold(surname(author)).split(' '));
+  const people = words.filter((word) => names.some((name) => name.includes(word)));
   const others = words.filter((word) => !people.includes(word) && word !== String(paper.year));
   const hasYear = paper.year !== null && words.includes(String(paper.year));
-  if (others.length === 0) return people.length > 0 && (hasYear || people.length > 1) ? 'authors-and-year' : null;
+  // Two words of one name may be a topic: "Advisory Board on Artificial Intelligence".
+  const named = names.filter((name) => name.some((word) => people.includes(word))).length;
+  if (others.length === 0) return named > 1 || (named > 0 && hasYear) ? 'authors-and-year' : null;
   const titleWords = paper.titleStatus === 'missing' && people.length === 0 ? [] : contentWords(title);
   if (!others.every((word) => titleWords.includes(word))) return null;
   if (people.length > 0 || hasYear) return 'title-words';

@@ -1,4 +1,6 @@
 /** Fits the model that reads questions to its examples. The same examples give the same bytes. */
+
+import { grammarWords } from '../../../graph/model/words.ts';
 import {
   intentFeatures,
   roleFeatures,
@@ -17,6 +19,10 @@ interface Row {
 }
 
 const commonWords = 330;
+const compoundShare = 0.5;
+/** Words that follow or precede a name without being part of it. */
+const besideNames =
+  /^(?:papers?|articles?|works?|research|literature|publications|please|thanks|first|next|here|now|today|only|bibtex|quickly|properly|overall|myself)$/;
 /** Stands for any word that no example has. */
 const unknownWord = 'zzz';
 /** Each step ignores this share of the features, so that no single one decides. */
@@ -31,6 +37,9 @@ export function fitModel(): Buffer {
   const counts = wordCounts(examples);
   const common = [...counts.keys()].slice(0, commonWords);
   const rare = [...counts.keys()].slice(commonWords).filter((word) => /^[a-z]{4,}$/.test(word));
+  const compounding = [...counts.keys()]
+    .slice(0, 2 * commonWords)
+    .filter((word) => /^[a-z]{3,}$/.test(word) && !grammarWords.has(word) && !besideNames.test(word));
   const asking = examples.filter(({ intent }) => !['other', 'context', 'restriction'].includes(intent));
   const words = [...new Set([...wordCounts(asking).keys()].flatMap((word) => [word, ...word.split(' ')]))];
   const [commonSet, roots, names] = [new Set(common), new Set(words.map(rootOf)), readNames()];
@@ -44,7 +53,9 @@ export function fitModel(): Buffer {
     // Short sentences are few, and the commonest in use.
     const copies = example.words.length <= 4 ? 2 : Number(own() < 0.5);
     return Array.from({ length: copies }, () => {
-      const { words, isName } = withNames(example, () => madeUpName(names, rare, own), own);
+      const name = (isSetOff: boolean): string =>
+        isSetOff && own() < compoundShare ? compoundName(names[1]!, compounding, own) : madeUpName(names, rare, own);
+      const { words, isName } = withNames(example, name, own);
       // Now and then a rare word of the question is hidden too: an unknown word need not be a name.
       const isShown = (word: string): boolean =>
         /^L$|\d/.test(word) || commonSet.has(word) || (counts.has(word) && own() > 0.03);
@@ -96,11 +107,24 @@ function madeUpName(names: readonly (readonly string[])[], rare: readonly string
   return random() < 0.3 ? varied.toLowerCase() : varied;
 }
 
-function withNames({ words }: Example, name: () => string, random: Random): { words: Word[]; isName: boolean[] } {
+/** Joins a word of questions and another one, as in "key exchange" and "protected areas". */
+function compoundName(singles: readonly string[], compounding: readonly string[], random: Random): string {
+  const other = random() < 0.6 ? unknownWord : pick(singles, random);
+  return shuffled([pick(compounding, random), other], random).join(' ');
+}
+
+/** @param name is told whether the name stands between a preposition and the end, where nothing else does */
+function withNames(
+  { words }: Example,
+  name: (isSetOff: boolean) => string,
+  random: Random,
+): { words: Word[]; isName: boolean[] } {
+  const isSetOff = (at: number): boolean =>
+    at === words.length - 1 && /^(?:about|on|of|for|to|in|into|with)$/.test(words[at - 1]?.folded ?? '');
   const isLowerCase = random() < 0.15;
-  const parts = words.flatMap((word) =>
+  const parts = words.flatMap((word, at) =>
     word.folded === 'X'
-      ? wordsOf(word.text.replace('X', name())).map((each) => [each, true] as const)
+      ? wordsOf(word.text.replace('X', name(isSetOff(at)))).map((each) => [each, true] as const)
       : [[word, false] as const],
   );
   return {

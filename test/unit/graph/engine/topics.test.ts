@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { openEngine } from '../../../../graph/index.ts';
 import { mostOfTopic } from '../../../../graph/lineage/similarity/carried-topic.ts';
 import { sayQuestion } from '../../../../graph/questions/say-question.ts';
@@ -132,4 +132,30 @@ it('ranks first what nearly all cite, where the graph is only a topic and its re
     limit: 1,
   });
   expect(prerequisites.map(({ paper }) => paper.id)).toEqual(['classic']);
+});
+
+describe('a term with words that questions use too', () => {
+  const terms = ['Protected areas', 'Big data', 'Land use', 'Payment for watershed services', 'Refinement'];
+  const titles = [...terms, 'Protected species', 'Missing data', 'Payment cards', 'Artificial intelligence'];
+  const papers = titles.flatMap((title, term) =>
+    ['Peru', 'Chile', 'Kenya', 'Laos', 'Mali', 'Fiji'].map((place) =>
+      storedPaper({ id: `x:${term}${place}`, year: 2010, title: `${title} across ${place}` }),
+    ),
+  );
+  const board = {
+    name: 'Advisory Board on Artificial Intelligence',
+    family: 'Advisory Board on Artificial Intelligence',
+  };
+  papers.push(storedPaper({ id: 'x:board', year: 2017, title: 'Yearly report', authors: [board] }));
+  const store = storeWith({ papers, citations: [] }, { atEnd: afterAll });
+  const subjectOf = async (text) => {
+    const engine = openEngine({ store: await store });
+    const { question } = await engine.understand(text, { thisYear: 2026 });
+    return question?.of?.text.replace(' (topic)', '');
+  };
+
+  it.each([...terms, 'Artificial intelligence'].map((term) => term.toLowerCase()))('stays whole: %s', async (term) => {
+    for (const frame of ['X', 'history of X', 'best papers on X'])
+      expect(await subjectOf(frame.replace('X', term)), frame).toBe(term);
+  });
 });
