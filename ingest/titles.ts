@@ -114,6 +114,12 @@ export function withoutFormatting(text: string): string {
   return (/[<&]/.test(text) ? withoutTags(decoded()) : text).replace(/\s+/g, ' ').trim();
 }
 
+/** Scopus keeps the quotation marks that a reference put around a title, and drops a mark at the title's end. */
+export function withoutOuterQuotes(title: string): string {
+  if (!title.includes('“')) return title;
+  return title.replace(/^“([^“”]*?)(?:[,.]?”)?$/, '$1').replace(/“[^“”]*$/, '$&”');
+}
+
 /** A word in angle brackets is a tag if it is closed, has attributes or a namespace, or is often left open. */
 function withoutTags(text: string): string {
   const closed = new Set(text.toLowerCase().match(/(?<=<\/)[\w.-]+/g));

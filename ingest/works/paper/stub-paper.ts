@@ -6,7 +6,7 @@ import type { Author, PaperType, PrintDetails, StoredPaper } from '../../../grap
 import { isCutFrom } from '../../../graph/names/cut-surname.ts';
 import { titleInNormalCase, venueInNormalCase } from '../../../graph/names/normal-case.ts';
 import { typeOfPrintedVenue } from '../../../graph/names/printed-venue.ts';
-import { isDecorated, withoutFormatting } from '../../titles.ts';
+import { isDecorated, withoutFormatting, withoutOuterQuotes } from '../../titles.ts';
 import type { Form } from '../forms/forms.ts';
 import { asBookTitle, asReference, isIndexEntry, isShortened } from '../forms/index-entry.ts';
 import { chooseId, ownedOnly, unite } from '../forms/paper-id.ts';
@@ -67,7 +67,7 @@ function isOwnDoi(doi: string, forms: readonly Form[]): boolean {
 
 function printedTitle({ prints }: Form): string {
   const titles = prints.map(({ title, count }) => [title, count] as const);
-  return titleInNormalCase(withoutFormatting(mostFrequent(plainest(titles)) ?? ''));
+  return titleInNormalCase(withoutOuterQuotes(withoutFormatting(mostFrequent(plainest(titles)) ?? '')));
 }
 
 const missingTitle = { titleStatus: 'missing' } as const;

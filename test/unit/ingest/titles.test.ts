@@ -6,6 +6,7 @@ import {
   normalizeUnbracketed,
   titleGenre,
   titleSkeleton,
+  withoutOuterQuotes,
 } from '../../../ingest/titles.ts';
 
 describe('normalizeTitle', () => {
@@ -80,4 +81,13 @@ describe('what stands in a title and is no part of it', () => {
   ])('"%s" is "%s"', (title, normalized, genre) => {
     expect([normalizeTitle(title), titleGenre(title)]).toEqual([normalized, genre]);
   });
+});
+
+it.each([
+  ['“Computing in the Statistics Curricula,”', 'Computing in the Statistics Curricula'],
+  ['“Computing in the Statistics Curricula', 'Computing in the Statistics Curricula'],
+  ['Preparing students to “think with data', 'Preparing students to “think with data”'],
+  ['“It lives all around us”: Aspects of data literacy', '“It lives all around us”: Aspects of data literacy'],
+])('pairs the quotation marks of a cited title: %s', (printed, title) => {
+  expect(withoutOuterQuotes(printed)).toBe(title);
 });

@@ -11,6 +11,7 @@ describe('a paper in one line', () => {
     [['Jeffrey Dean'], 'MapReduce (Dean 2004)'],
     [['Jeffrey Dean', 'Sanjay Ghemawat'], 'MapReduce (Dean and Ghemawat 2004)'],
     [['Robbert van Renesse', 'Fred B. Schneider'], 'MapReduce (van Renesse and Schneider 2004)'],
+    [['Jeffrey Dean', 'et al.'], 'MapReduce (Dean et al. 2004)'],
     [['Daniel J. Abadi', 'B', 'C'], 'MapReduce (Abadi et al. 2004)'],
   ])('names two authors, and of more the first: %j', (authors, line) => {
     expect(described(authors)).toBe(line);
