@@ -92,7 +92,7 @@ function ownerOf(index: LabelIndex, group: readonly number[]): number | undefine
 
 /** Whether a work is cited so much more than its namesake that people mean it. */
 export function isFarMore(citations: number, others: number): boolean {
-  return citations >= 5 * (others + 1);
+  return citations >= 3 * others + 5;
 }
 
 function rankOf({ graph, shortNames: { ofPaper } }: LabelIndex, paper: number): number {
