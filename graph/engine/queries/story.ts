@@ -7,6 +7,7 @@ import { Descent } from '../../lineage/descent/descent.ts';
 import { type PaperFacts, renown } from '../../lineage/facts/paper-facts.ts';
 import { storyLine } from '../../lineage/main-path/story-line.ts';
 import { topicCitations } from '../../lineage/study/topic-choice.ts';
+import { addCount } from '../../model/group-by.ts';
 import { labelsOf } from '../../model/paper-label.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import { type LoadedGraph, scopeIfAny } from '../memory/loaded-graph.ts';
@@ -34,6 +35,8 @@ const growth = 1.3;
 /** Below 1, so that one much-cited paper does not outweigh a whole chain. */
 const citationExponent = 0.7;
 const maxNeighbours = 200;
+/** So many better papers by the same author halve a paper's worth. */
+const sameAuthor = 3;
 
 /** @param landmarks ids of papers to prefer beside the listed ones */
 export async function storyOf(
@@ -61,7 +64,11 @@ export async function storyOf(
         return [paper, Math.sqrt(weight) * (cited * (isLandmark(paper) ? landmarkBonus : 1)) ** citationExponent];
       }),
   );
-  const { papers: order, main, links } = storyLine(graph, facts, worth, limit);
+  const {
+    papers: order,
+    main,
+    links,
+  } = storyLine(graph, facts, topic.isCurated ? worth : byManyHands(facts, worth), limit);
   const fetched = await NumberedPapers.fetch(store, loaded, order);
   const papers = order.map((paper) => fetched.paper(paper));
   const labels = labelsOf(papers);
@@ -83,6 +90,20 @@ export async function storyOf(
     completeness: completenessOf(papers),
     ...scopeIfAny(loaded),
   };
+}
+
+/** Lowers the worth of a paper for each better one by one of its authors. Else a group's citations of itself make the story. */
+function byManyHands({ authors }: PaperFacts, worth: ReadonlyMap<number, number>): Map<number, number> {
+  const written = new Map<number, number>();
+  const ranked = [...worth].sort((a, b) => b[1] - a[1] || a[0] - b[0]);
+  return new Map(
+    ranked.map(([paper, own]) => {
+      const names = [...authors.targets.subarray(authors.offsets[paper], authors.offsets[paper + 1])];
+      const better = Math.max(0, ...names.map((author) => written.get(author) ?? 0));
+      for (const author of names) addCount(written, author, 1);
+      return [paper, own / (1 + better / sameAuthor)];
+    }),
+  );
 }
 
 /** Adds older and newer papers, weighted by how surely the one comes from the other. */

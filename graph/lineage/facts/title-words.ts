@@ -168,6 +168,10 @@ function vocabulary(words: StringTable, titled: number, having: (word: number) =
   return { words, titled, rarities };
 }
 
+export function hasTitle({ ofPaper: { offsets } }: TitleWords, paper: number): boolean {
+  return offsets[paper + 1]! > offsets[paper]!;
+}
+
 export function titleHas({ offsets, targets }: CompressedRows, paper: number, word: number): boolean {
   for (let e = offsets[paper]!; e < offsets[paper + 1]!; e++) if (targets[e] === word) return true;
   return false;

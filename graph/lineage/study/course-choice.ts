@@ -1,4 +1,7 @@
 /** Chooses the papers of a course so that every unit is covered and the time is filled. */
+import { median } from '../../model/arrays.ts';
+import { type CitationGraph, referencesOf, timesCited } from '../arrays/citation-graph.ts';
+import { areCurated, type PaperFacts } from '../facts/paper-facts.ts';
 import type { StudyPaper } from './study-choice.ts';
 
 export interface CourseBudget {
@@ -34,4 +37,19 @@ export function fillCourse(
     chosen.add(paper);
     left -= hoursOf(paper);
   }
+}
+
+/** A work is general if the field has less than this part of the share of citations that it has of its usual work. */
+const minOwnShare = 1 / 3;
+
+/** Finds the works that the world cites far more than this field does: methods of statistics, questionnaires. */
+export function generalWorks(graph: CitationGraph, facts: PaperFacts, papers: readonly number[]): Set<number> {
+  const counted = areCurated(facts, papers) ? [] : papers.filter((paper) => facts.worldwide[paper]! > 0);
+  const shareOf = (paper: number): number => timesCited(graph, paper) / facts.worldwide[paper]!;
+  const usual = median(counted.map(shareOf)) ?? 0;
+  // In a graph that grew from a few papers, the field's newer works lack most of their citers too.
+  const all = new Set(papers);
+  const continuesField = (paper: number): boolean =>
+    referencesOf(graph, paper).filter((cited) => all.has(cited)).length > 2;
+  return new Set(counted.filter((paper) => shareOf(paper) < minOwnShare * usual && !continuesField(paper)));
 }

@@ -3,6 +3,7 @@
 import { median } from '../../model/arrays.ts';
 import { type CitationGraph, isStub, referencesOf, unknownYear } from '../arrays/citation-graph.ts';
 import { hasRole, isWork, type PaperFacts, renown } from '../facts/paper-facts.ts';
+import { hasTitle } from '../facts/title-words.ts';
 import { asFoundations, type TopicWork, topicWorks } from '../topics/foundations.ts';
 import type { Topic } from '../topics/topic.ts';
 import { type StudyOptions, type StudyPaper, standIns, withoutRepeats } from './study-choice.ts';
@@ -27,6 +28,7 @@ const minBelonging = 0.4;
 /** A labelled paper belongs this much to a topic that is not its main one. */
 const minEdgeBelonging = 0.3;
 const minOverviewFit = 0.6;
+const overviewShare = 0.3;
 /** A listed paper counts as if it were cited twice as often. */
 const listedBonus = 1;
 /** Added to the logarithm of citations, because newer papers had less time to be cited. */
@@ -151,9 +153,15 @@ function overviewOf<T extends TopicWork>(
 ): T | undefined {
   const key = new Set(ranked.slice(0, 2 * limit).map(({ paper }) => paper));
   const mostCited = Math.max(1, ...ranked.slice(0, limit).map(({ citedBy }) => citedBy));
+  // A book under another title that only some of the papers cite is on something beside the topic.
+  const isBeside = ({ paper, citedBy }: T): boolean =>
+    !topic.isCurated &&
+    hasTitle(facts.titles, paper) &&
+    !topic.about.has(paper) &&
+    citedBy < overviewShare * topic.members.size;
   const scored = ranked
     .filter(({ paper }) => facts.surveys.has(paper) || hasRole(facts, paper, 'book'))
-    .filter(({ belonging }) => belonging >= minBelonging)
+    .filter((work) => work.belonging >= minBelonging && !isBeside(work))
     .map((work) => {
       const covered = referencesOf(graph, work.paper).filter((cited) => key.has(cited)).length / key.size;
       const cited = work.citedBy / mostCited;
@@ -197,9 +205,12 @@ function bestKnown<T extends TopicWork>(
   const usual = median(key.map(({ paper }) => renown(graph, facts, paper))) ?? 0;
   const about = ({ paper }: T): number => topic.about.get(paper) ?? 0;
   const scoreOf = (work: T): number => about(work) * renown(graph, facts, work.paper);
+  // A long title may have the words by chance: "a data-flow architecture for visualization".
+  const isOnTopic = (work: T): boolean =>
+    about(work) >= 0.5 && (work.citedBy > 0 || focusOf(topic, work.paper) >= 1 / 3);
   return ranked
     .filter(
-      (work) => about(work) >= 0.5 && facts.worldwide[work.paper]! > 0 && 3 * renown(graph, facts, work.paper) >= usual,
+      (work) => isOnTopic(work) && facts.worldwide[work.paper]! > 0 && 3 * renown(graph, facts, work.paper) >= usual,
     )
     .sort((a, b) => scoreOf(b) - scoreOf(a))
     .slice(0, maxBestKnown);

@@ -8,6 +8,7 @@ import { clamp } from '../../model/clamp.ts';
 import { type CitationGraph, referenceCount, referencesOf, timesCited, unknownYear } from '../arrays/citation-graph.ts';
 import { type PaperWeight, withSums } from '../arrays/weighted-papers.ts';
 import { isWork, type PaperFacts, renown } from '../facts/paper-facts.ts';
+import { hasTitle } from '../facts/title-words.ts';
 import type { Topic } from './topic.ts';
 
 export interface TopicWork {
@@ -26,6 +27,11 @@ const ownWeight = 0.1;
 const maxCited = 500;
 /** The works whose share of citations from the topic says what share is high. */
 const leading = 10;
+/**
+ * A title without the topic's words speaks against a work. With this many citations from the topic, or this share of what the
+ * leading work has, it belongs half as much as they alone say.
+ */
+const fewCitations = { most: 4, share: 0.4 } as const;
 
 /** A work that is so many years older than the topic's usual one counts twice as a foundation; more years than `maxAge` do not count. */
 const doublingYears = 30;
@@ -54,11 +60,13 @@ function rankWorks(graph: CitationGraph, facts: PaperFacts, topic: Topic): Topic
     (1 - background) * Math.max(0, facts.worldwide[paper]! - timesCited(graph, paper));
   const shares = papers.map((paper, at) => counts[at]! / (timesCited(graph, paper) + elsewhere(paper) + 2));
   const highShare = Math.max(Number.MIN_VALUE, ...shares.slice(0, leading));
+  const few = Math.min(fewCitations.most, fewCitations.share * Math.max(1, ...counts.slice(0, leading)));
   return papers
     .map((paper, at) => {
       const about = topic.about.get(paper) ?? 0;
       const own = ownWeight * about * Math.log2(2 + renown(graph, facts, paper));
-      const belonging = topic.isCurated ? about : Math.max(about, Math.min(1, shares[at]! / highShare));
+      const evidence = hasTitle(facts.titles, paper) ? 1 / (1 + (few / counts[at]!) ** 2) : 1;
+      const belonging = topic.isCurated ? about : Math.max(about, evidence * Math.min(1, shares[at]! / highShare));
       return { paper, citedBy: counts[at]!, belonging, standing: (excess.get(paper) ?? 0) + own };
     })
     .sort((a, b) => b.standing - a.standing || a.paper - b.paper);

@@ -7,7 +7,7 @@ import { hasRole, isWork, type PaperFacts, renown } from '../../../lineage/facts
 import { knownWords, titleHas } from '../../../lineage/facts/title-words.ts';
 import { completeList } from '../../../lineage/similarity/complete-list.ts';
 import { isRetelling } from '../../../lineage/similarity/likeness.ts';
-import { fillCourse } from '../../../lineage/study/course-choice.ts';
+import { fillCourse, generalWorks } from '../../../lineage/study/course-choice.ts';
 import { isWorthReading } from '../../../lineage/study/study-choice.ts';
 import { isConsulted, studyHours, studyOrder } from '../../../lineage/study/study-order.ts';
 import { scholarlyKinds } from '../../../model/reading-list.ts';
@@ -111,11 +111,13 @@ async function entriesByPaper(
 }
 
 /** Returns the subject's papers that are left to read, best first. They need no record of their own. */
-function ownPapers({ facts, topic, known, worthOf }: Course, entryOf: ReadonlyMap<number, ListLine>): number[] {
+function ownPapers({ loaded, facts, topic, known, worthOf }: Course, entryOf: ReadonlyMap<number, ListLine>): number[] {
+  const general = generalWorks(loaded.graph, facts, [...topic.members.keys()]);
   const isReadable = (paper: number): boolean => {
     const kind = entryOf.get(paper)?.kind;
-    if (kind === undefined) return isWork(facts, paper) && !hasRole(facts, paper, 'tool') && !isConsulted(facts, paper);
-    return kind !== 'book' && kind !== 'thesis' && !isConsulted(facts, paper);
+    if (isConsulted(facts, paper)) return false;
+    if (kind !== undefined) return kind !== 'book' && kind !== 'thesis';
+    return isWork(facts, paper) && !hasRole(facts, paper, 'tool') && !general.has(paper);
   };
   const all = [...new Set([...topic.members.keys(), ...entryOf.keys()])].filter((paper) => !known.has(paper));
   // A section of books is read all the same.

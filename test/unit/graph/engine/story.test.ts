@@ -30,6 +30,33 @@ const grafting = [
 ].map((paper) => ({ ...paper, notes: { topics: ['grafting'] } }));
 
 describe('a story', () => {
+  it("of a topic is not one group's citations of itself", async () => {
+    const paper = (id, year, name, cites) => ({
+      id: `x:${id}`,
+      title: `Pear blight ${id}`,
+      year,
+      authors: [{ name }],
+      cites,
+    });
+    const own = Array.from({ length: 12 }, (_, at) =>
+      paper(`own${at}`, 1990 + at, 'Ada Berg', at > 0 ? [`x:own${at - 1}`] : []),
+    );
+    const others = Array.from({ length: 8 }, (_, at) =>
+      paper(`other${at}`, 2003 + at, `Bo Lind${'abcdefgh'[at]}`, ['x:own0']),
+    );
+    const cited = [...own, ...own, ...others].map(({ id }) => id);
+    const citers = cited.map((id, at) => ({
+      id: `x:citer${at}`,
+      title: `Pear blight in orchard ${at}`,
+      year: 2020,
+      cites: [id],
+    }));
+    const { answer } = await asked(await engineOn([...own, ...others, ...citers]), 'How did pear blight develop?');
+    const ids = answer.papers.map(({ id }) => id);
+    expect(ids[0]).toBe('x:own0');
+    expect(ids.filter((id) => id.startsWith('x:own')).length).toBeLessThanOrEqual(6);
+  });
+
   it('follows descent, not the longest chain, and gives each step its reason', async () => {
     const { said, answer } = await asked(await engineOn(grafting), 'How did grafting develop?');
     expect(said).toBe('How did grafting develop?');

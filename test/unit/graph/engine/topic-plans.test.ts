@@ -106,3 +106,62 @@ it.each([
   ['Developing large-scale storage', false],
   ['Optimal inventory policies', false],
 ])('takes "%s" for a tool: %s', (title, isTool) => expect(namesTool(title)).toBe(isTool));
+
+describe('works beside a topic', () => {
+  const engineOn = async (all) => {
+    const citations = all.flatMap(({ id, cites }) =>
+      cites.map((each) => ({ citing: id, cited: `x:${each}`, sources: ['test'] })),
+    );
+    return openEngine({
+      store: await storeWith({ papers: all.map(({ cites, ...fields }) => storedPaper(fields)), citations }),
+    });
+  };
+  const planned = async (all, name) => {
+    const own = await engineOn(all);
+    const { stages } = await own.plan({ of: (await own.subjects(name))[0] });
+    return stages.flatMap(({ title, papers }) => papers.map(({ paper }) => [paper.id.slice(2), title]));
+  };
+  const elsewhere = many(60, 'map', 'A map of', () => ['sensor']);
+
+  it('give way to works with its name, unless many of its papers cite them, and are no overview', async () => {
+    const named = Array.from({ length: 14 }, (_, at) => paper(`named${at}`, 1990, `Pear blight near town ${at}`));
+    const cites = (at) => [
+      ...(at < 9 ? ['book'] : []),
+      ...(at < 3 ? ['chance'] : []),
+      `named${at % 14}`,
+      `named${(at + 1) % 14}`,
+    ];
+    const plan = await planned(
+      [
+        { ...paper('book', 1980, 'Fungi of the world'), type: 'book' },
+        paper('chance', 1960, 'Rough sets'),
+        paper('sensor', 1991, 'Cheap sensors'),
+        ...named,
+        ...many(21, 'own', 'Pear blight at', cites),
+        ...elsewhere,
+      ],
+      'pear blight',
+    );
+    expect(plan).toContainEqual(['book', 'The most cited works']);
+    expect(plan.map(([id]) => id)).not.toContain('chance');
+  });
+
+  it("are left out of the whole field's course if the world cites them far more, unless they continue the field", async () => {
+    const cited = (id, worldwide, cites) => ({
+      ...paper(id, cites ? 2004 : 1990, `On ${id}`, cites),
+      reportedCitationCount: worldwide,
+    });
+    const classics = ['rust', 'scab', 'canker', 'mildew', 'rot'];
+    const plan = await planned(
+      [
+        ...classics.map((id) => cited(id, 100)),
+        cited('statistics', 50_000),
+        cited('breakthrough', 50_000, classics),
+        ...many(10, 'own', 'Pear blight at', () => [...classics, 'statistics', 'breakthrough']),
+      ],
+      'the whole field',
+    );
+    expect(plan.map(([id]) => id)).toEqual(expect.arrayContaining([...classics, 'breakthrough']));
+    expect(plan.map(([id]) => id)).not.toContain('statistics');
+  });
+});
