@@ -90,7 +90,7 @@ test('a saved drawing and a shared page show the themes', async ({ page }) => {
   for (const text of ['>Gradient flows<', 'Stability for some gradient flows']) expect(drawing).toContain(text);
   await page.goto(pathToFileURL(await saved(page, 'One page')).href);
   await page.locator('svg text', { hasText: /^Camera traps/ }).click();
-  await expect(page.locator('svg text', { hasText: 'cats of region' })).toHaveCount(15);
+  await expect(page.locator('svg text', { hasText: 'cats in region' })).toHaveCount(15);
 });
 
 for (const [name, colorScheme, width] of [

@@ -24,7 +24,7 @@ export function themedField(): { papers: StoredPaper[]; citations: Citation[] } 
   add('x:tiger', 'Counting tigers with camera traps', 1994, 'Karan', ['x:root']);
   for (let at = 0; at < 15; at++) {
     const cites = ['x:tiger', ...Array.from({ length: at }, (_, other) => `x:cat${other}`)];
-    add(`x:cat${at}`, `Camera traps for the cats of region ${at}`, 1996 + at, `Cat${at}`, cites);
+    add(`x:cat${at}`, `Camera traps for the cats in region ${at}`, 1996 + at, `Cat${at}`, cites);
   }
   return { papers, citations };
 }

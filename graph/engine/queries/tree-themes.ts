@@ -2,17 +2,26 @@
 import { hash } from 'node:crypto';
 import type { Theme } from '../../answers/lineage.ts';
 import { citersOf, unknownYear } from '../../lineage/arrays/citation-graph.ts';
-import type { TreePaper } from '../../lineage/descent/family-tree.ts';
-import { groupsOfTree, papersOfNames, themeCount } from '../../lineage/descent/themes.ts';
-import type { PaperFacts } from '../../lineage/facts/paper-facts.ts';
+import { nearestPapers } from '../../lineage/clusters/paper-vectors.ts';
+import { candidatePhrases } from '../../lineage/clusters/phrase-candidates.ts';
+import { type PhraseFit, phraseFits } from '../../lineage/clusters/phrase-fits.ts';
+import { citationVectors } from '../../lineage/clusters/subjects.ts';
+import { chooseThemes, themeCount } from '../../lineage/descent/themes.ts';
+import { namesOfPaper } from '../../lineage/facts/name-index.ts';
+import { areCurated, type PaperFacts } from '../../lineage/facts/paper-facts.ts';
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
 import { VersionCache } from '../memory/version-cache.ts';
-import { groupNames, headingOf } from './clusters/group-names.ts';
+import { headingOf } from './clusters/group-names.ts';
+import { groupTexts, withProperNames } from './clusters/group-texts.ts';
 
 /** A smaller tree is read at a glance. */
 const minThemedPapers = 16;
-const naming = { limit: 2, proposing: 30 } as const;
+/** Of a larger tree, only the best papers get a theme. */
+const maxThemedPapers = 1000;
+const candidates = 200;
+/** So many of its nearest papers say what a paper is close to. */
+const neighbours = 6;
 /** A paper that its theme's name fits shows best what the theme is about: its score is multiplied by up to 1 plus this. */
 const fitBonus = 10;
 /** A theme whose papers have less relevance on average has left the subject, and comes last. */
@@ -21,7 +30,7 @@ const treesKept = 64;
 
 /** A tree before its limit, which themes do not depend on. */
 export interface WholeTree {
-  readonly whole: readonly TreePaper[];
+  /** Of each paper, the highest first. */
   readonly worth: ReadonlyMap<number, number>;
   readonly relevance: ReadonlyMap<number, number> | undefined;
 }
@@ -44,8 +53,7 @@ export async function treeThemes(
   if (shown.size < minThemedPapers) return [];
   const { ids, years: yearOf } = loaded.graph;
   if (!kept.has(loaded)) kept.set(loaded, new VersionCache(treesKept));
-  const parents = tree.whole.map(({ paper, parent }) => [paper, parent]);
-  const key = hash('sha256', JSON.stringify([parents, [...tree.worth], [...(tree.relevance ?? [])]]));
+  const key = hash('sha256', JSON.stringify([[...tree.worth], [...(tree.relevance ?? [])]]));
   const themes = await kept.get(loaded)!.get(loaded.version, key, () => findThemes(store, loaded, facts, tree));
   return themes.flatMap(({ name, papers }): Theme[] => {
     const own = papers.filter((paper) => shown.has(paper)).map((paper) => ids.at(paper));
@@ -59,23 +67,29 @@ async function findThemes(
   store: GraphStore,
   loaded: LoadedGraph,
   facts: PaperFacts,
-  { whole, worth, relevance }: WholeTree,
+  { worth, relevance }: WholeTree,
 ): Promise<NamedPapers[]> {
   const { graph } = loaded;
-  const groups = groupsOfTree(graph, facts, whole, worth);
-  const names = await groupNames(store, loaded, facts, groups, naming);
-  const themes = [...papersOfNames(graph, groups, names)].map(([name, papers]) => {
+  const all = [...worth.keys()].slice(0, maxThemedPapers);
+  const texts = areCurated(facts, all) ? null : await groupTexts(store, graph, all);
+  const names =
+    texts === null
+      ? topicFits(facts, all)
+      : phraseFits(graph, facts.texts, [all], candidatePhrases([texts], candidates));
+  const chosen = chooseThemes(names, nearestPapers(citationVectors(graph, all), neighbours));
+  const themes = [...chosen].map(([{ spelling, members: fits }, places]) => {
+    const papers = places.map((at) => all[at]!);
     const members = new Set(papers);
     const within = (paper: number): number => citersOf(graph, paper).filter((citing) => members.has(citing)).length;
     const scores = new Map(
-      papers.map((paper) => [
+      papers.map((paper, at) => [
         paper,
-        worth.get(paper)! * Math.log2(2 + within(paper)) * (1 + fitBonus * name.fit(paper)),
+        worth.get(paper)! * Math.log2(2 + within(paper)) * (1 + fitBonus * fits[0]![places[at]!]!),
       ]),
     );
     const total = (value: (paper: number) => number): number => papers.reduce((sum, paper) => sum + value(paper), 0);
     return {
-      name: headingOf([name.term]),
+      name: headingOf([texts === null ? spelling : withProperNames(spelling, texts)]),
       papers: papers.sort((a, b) => scores.get(b)! - scores.get(a)! || a - b),
       weight: total((paper) => worth.get(paper)!),
       isAside: total((paper) => relevance?.get(paper) ?? 1) < minRelevance * papers.length,
@@ -84,4 +98,13 @@ async function findThemes(
   return themes.length < themeCount.min
     ? []
     : themes.sort((a, b) => Number(a.isAside) - Number(b.isAside) || b.weight - a.weight);
+}
+
+/** Offers the curated topics of the papers as names. */
+function topicFits({ topics }: PaperFacts, papers: readonly number[]): PhraseFit[] {
+  const carried = papers.map((paper) => namesOfPaper(topics, paper));
+  return [...new Set(carried.flat())].map((spelling) => {
+    const members = [Float32Array.from(carried, (own) => Number(own.includes(spelling)))];
+    return { spelling, stems: [spelling], texts: new Map(), members, inField: 0, quality: 1 };
+  });
 }

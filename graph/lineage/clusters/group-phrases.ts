@@ -3,34 +3,19 @@
  *
  * A phrase scores by how much more of its group it fits than of the other groups and of the whole field, as in class-based TF-IDF
  * (Grootendorst, "BERTopic", 2022). Further phrases are chosen for the papers that the first does not fit.
- * `npm run bench:themes` measures a change.
  */
 import { type CandidatePhrase, candidatePhrases, type PaperText } from './phrase-candidates.ts';
-
-export interface PhraseFit {
-  /** Of the phrase, with its acronyms spelled out where they are known. */
-  readonly stems: readonly string[];
-  /** How well the phrase fits each paper, from 0 to 1, by group and member. */
-  readonly members: readonly ArrayLike<number>[];
-  /** The mean fit of all papers of the field. */
-  readonly inField: number;
-  /** 1 for a phrase that names a subject; less for a chance sequence of words. */
-  readonly usage: number;
-}
+import type { PhraseFit } from './phrase-fits.ts';
 
 export interface PhraseOptions {
   /** Phrases for each group at most. */
   readonly limit: number;
-  /** The share of the field that is in none of the groups. The larger it is, the less a phrase of the whole field says. */
-  readonly outside?: number;
   /** Measures phrases on more than the given texts. */
-  readonly measure?: (phrases: readonly string[]) => PhraseFit[];
+  readonly measure?: (phrases: readonly CandidatePhrase[]) => PhraseFit[];
 }
 
 /** A phrase as the name of one group. */
 export interface Offer extends PhraseFit {
-  /** In lower case, except for acronyms. */
-  readonly spelling: string;
   readonly group: number;
   /** The mean fit of the group's papers. */
   readonly coverage: number;
@@ -45,20 +30,20 @@ export interface GroupPhrases {
 }
 
 /** A phrase must fit its group this many times as well as other papers. */
-const minLift = 1.5;
-/** A phrase that fits the whole field this well counts half as the name of a small part of it. */
-const commonInField = 0.15;
-/** What a single word counts beside a phrase. */
+export const minLift = 1.5;
+/** What a single word counts beside a phrase, where only the given texts are known. */
 const singleWord = 0.4;
 /** A further phrase needs this part of the first one's score from the papers that the chosen ones do not fit. */
 const minFurther = 0.4;
 
-export function groupPhrases(groups: readonly (readonly PaperText[])[], options: PhraseOptions): GroupPhrases[] {
+export function groupPhrases(
+  groups: readonly (readonly PaperText[])[],
+  { limit, measure }: PhraseOptions,
+): GroupPhrases[] {
   const candidates = candidatePhrases(groups);
-  const fits = options.measure?.(candidates.map(({ spelling }) => spelling)) ?? fitsInTexts(groups, candidates);
-  const offers = candidates.flatMap((phrase, at) => offersOf(phrase, fits[at]!, options)).sort(byScore);
+  const offers = (measure?.(candidates) ?? fitsInTexts(groups, candidates)).flatMap(offersOf).sort(byScore);
   const chosen = groups.map((): Offer[] => []);
-  for (let round = 0; round < options.limit; round++) {
+  for (let round = 0; round < limit; round++) {
     const open = offers
       .filter(({ group }) => chosen[group]!.length === round)
       .map((offer) => ({ ...offer, score: offer.score * newShare(offer, chosen[offer.group]!) }))
@@ -71,16 +56,15 @@ export function groupPhrases(groups: readonly (readonly PaperText[])[], options:
   return chosen.map((own, at) => ({ chosen: own, offers: offers.filter(({ group }) => group === at) }));
 }
 
-function offersOf({ spelling, texts }: CandidatePhrase, fit: PhraseFit, { outside = 0 }: PhraseOptions): Offer[] {
-  const quality = ((fit.stems.length > 1 ? 1 : singleWord) * fit.usage) / (1 + (outside * fit.inField) / commonInField);
+function offersOf(fit: PhraseFit): Offer[] {
   const sizes = fit.members.map(({ length }) => length);
   const sums = fit.members.map(sum);
-  return [...texts.keys()].flatMap((group) => {
+  return [...fit.texts.keys()].flatMap((group) => {
     const coverage = sums[group]! / sizes[group]!;
     const elsewhere = (sum(sums) - sums[group]!) / (sum(sizes) - sizes[group]! || 1);
     const usual = Math.max(elsewhere, fit.inField);
     if (coverage <= minLift * usual) return [];
-    return { ...fit, spelling, group, coverage, score: (quality * (coverage - usual) ** 2) / coverage };
+    return { ...fit, group, coverage, score: (fit.quality * (coverage - usual) ** 2) / coverage };
   });
 }
 
@@ -94,7 +78,7 @@ function newShare({ members, group }: Offer, chosen: readonly Offer[]): number {
 }
 
 /** Whether one name has all words of the other, or nearly: "language models" and "large language models", "gene" and "genome editing". */
-function isAlike(a: Offer, b: Offer): boolean {
+export function isAlike(a: PhraseFit, b: PhraseFit): boolean {
   const [short, long] = a.stems.length <= b.stems.length ? [a.stems, b.stems] : [b.stems, a.stems];
   const starts = (stems: readonly string[]): string[] =>
     stems.map((word) => (short.length > 1 ? word.slice(0, 3) : word));
@@ -102,19 +86,15 @@ function isAlike(a: Offer, b: Offer): boolean {
 }
 
 function fitsInTexts(groups: readonly (readonly PaperText[])[], candidates: readonly CandidatePhrase[]): PhraseFit[] {
-  return candidates.map(({ stems, texts }) => ({
-    stems,
-    members: groups.map((all, group) => all.map((text) => (texts.get(group)?.has(text) ? 1 : 0))),
+  return candidates.map((phrase) => ({
+    ...phrase,
+    members: groups.map((all, group) => all.map((text) => (phrase.texts.get(group)?.has(text) ? 1 : 0))),
     inField: 0,
-    usage: 1,
+    quality: phrase.stems.length > 1 ? 1 : singleWord,
   }));
 }
 
-function sum(values: ArrayLike<number>): number {
-  let total = 0;
-  for (let at = 0; at < values.length; at++) total += values[at]!;
-  return total;
-}
+const sum = (values: ArrayLike<number>): number => Array.from(values).reduce((total, value) => total + value, 0);
 
 /** An acronym and its long form have the same score; the long form comes first. */
 function byScore(a: Offer, b: Offer): number {

@@ -10,6 +10,12 @@ export interface Likenesses {
   readonly weights: Float64Array;
 }
 
+/** A paper, by its place, with its likeness to another. */
+export interface Neighbour {
+  readonly paper: number;
+  readonly weight: number;
+}
+
 interface Features {
   readonly numbers: number[];
   readonly weights: number[];
@@ -155,31 +161,34 @@ function allPairs(vectors: PaperVectors): Likenesses {
 }
 
 function nearestPairs(vectors: PaperVectors): Likenesses {
-  const { count, rows } = vectors;
-  const holders = new Holders(vectors);
-  rows.forEach((features, at) => {
-    holders.add(at, features);
-  });
-  const links = Array.from({ length: count }, () => new Map<number, number>());
-  const sums = new Float64Array(count);
-  rows.forEach((features, at) => {
-    sums.fill(0);
-    holders.addShared(features, sums);
-    sums[at] = 0;
-    for (const other of nearestIn(sums)) {
-      links[at]!.set(other, sums[other]!);
-      links[other]!.set(at, sums[other]!);
+  const links = vectors.rows.map(() => new Map<number, number>());
+  nearestPapers(vectors, nearest).forEach((own, at) => {
+    for (const { paper, weight } of own) {
+      links[at]!.set(paper, weight);
+      links[paper]!.set(at, weight);
     }
   });
   return toRows(links);
 }
 
-function nearestIn(sums: Float64Array): number[] {
+/** Returns for each paper those most like it, the nearest first. */
+export function nearestPapers(vectors: PaperVectors, limit: number): Neighbour[][] {
+  const holders = new Holders(vectors);
+  vectors.rows.forEach((features, at) => void holders.add(at, features));
+  const sums = new Float64Array(vectors.count);
+  return vectors.rows.map((features, at) => {
+    holders.addShared(features, sums.fill(0));
+    sums[at] = 0;
+    return nearestIn(sums, limit).map((paper) => ({ paper, weight: sums[paper]! }));
+  });
+}
+
+function nearestIn(sums: Float64Array, limit: number): number[] {
   const best: number[] = [];
   for (let at = 0; at < sums.length; at++) {
-    if (sums[at]! <= (best.length < nearest ? 0 : sums[best[nearest - 1]!]!)) continue;
+    if (sums[at]! <= (best.length < limit ? 0 : sums[best[limit - 1]!]!)) continue;
     best.splice(best.findLastIndex((other) => sums[other]! >= sums[at]!) + 1, 0, at);
-    if (best.length > nearest) best.pop();
+    if (best.length > limit) best.pop();
   }
   return best;
 }

@@ -11,6 +11,8 @@ export interface CandidatePhrase {
   /** In lower case, except for acronyms. */
   readonly spelling: string;
   readonly stems: readonly string[];
+  /** The share of its uses in which it is a whole noun phrase: "amphibians" often is, "networks" seldom. */
+  readonly alone: number;
   /** The texts that have it, by group. */
   readonly texts: ReadonlyMap<number, ReadonlySet<PaperText>>;
 }
@@ -22,13 +24,14 @@ interface Use {
   readonly text: PaperText;
 }
 
-/** A name is in at least two texts of its group, unless there are few texts in all. The most frequent are measured. */
-const proposed = { fewTexts: 40, perGroup: 25 } as const;
+/** A name is in at least two texts of its group, unless there are fewer texts than this in all. */
+const fewTexts = 40;
 /** A term is a piece of a longer one if it seldom ends a noun phrase ("mental") or mostly follows one word ("Trade Center"). */
 const whole = { minLast: 0.4, maxAfterOneWord: 0.7 } as const;
 
-export function candidatePhrases(groups: readonly (readonly PaperText[])[]): CandidatePhrase[] {
-  const minTexts = groups.flat().length < proposed.fewTexts ? 1 : 2;
+/** @param perGroup how many of its most frequent phrases each group proposes */
+export function candidatePhrases(groups: readonly (readonly PaperText[])[], perGroup = 25): CandidatePhrase[] {
+  const minTexts = groups.flat().length < fewTexts ? 1 : 2;
   const uses = groups.flatMap((texts, group) =>
     texts.flatMap((text) =>
       [text.title, ...(text.keywords ?? [])].flatMap(phrasesOf).map((phrase): Use => ({ phrase, group, text })),
@@ -36,14 +39,19 @@ export function candidatePhrases(groups: readonly (readonly PaperText[])[]): Can
   );
   const phrases = [...groupBy(uses, ({ phrase }) => phrase.key)]
     .filter(([, own]) => own.length >= minTexts && isWhole(own))
-    .map(([key, own]) => ({ spelling: usualSpelling(own), stems: key.split(' '), texts: textsOf(own) }))
+    .map(([key, own]) => ({
+      spelling: usualSpelling(own),
+      stems: key.split(' '),
+      alone: shareAlone(own),
+      texts: textsOf(own),
+    }))
     .filter(({ spelling }) => isName(spelling));
   const best = groups.flatMap((_, group) => {
     const count = ({ texts }: CandidatePhrase): number => texts.get(group)?.size ?? 0;
     return phrases
       .filter((phrase) => count(phrase) >= minTexts)
       .sort((a, b) => count(b) * b.stems.length - count(a) * a.stems.length || (a.spelling < b.spelling ? -1 : 1))
-      .slice(0, proposed.perGroup);
+      .slice(0, perGroup);
   });
   return [...new Set(best)];
 }
@@ -55,6 +63,10 @@ function isWhole(uses: readonly Use[]): boolean {
     uses.filter(({ phrase }) => phrase.isLast).length >= whole.minLast * uses.length &&
     [...afterWord.values()].every(({ length }) => length < whole.maxAfterOneWord * uses.length)
   );
+}
+
+function shareAlone(uses: readonly Use[]): number {
+  return uses.filter(({ phrase }) => phrase.isLast && phrase.before === undefined).length / (uses.length + 1);
 }
 
 function textsOf(uses: readonly Use[]): CandidatePhrase['texts'] {

@@ -7,10 +7,21 @@ import { stem, topicWords } from '../../model/words.ts';
 import { type CitationGraph, citersOf, isStub } from '../arrays/citation-graph.ts';
 import { positionsOf } from '../topics/find-terms.ts';
 import { longFormOf } from '../topics/long-forms.ts';
-import { recordCount } from '../topics/match-words.ts';
+import { countRecords, recordCount } from '../topics/match-words.ts';
 import type { PaperTexts } from '../topics/paper-texts.ts';
 import { termOf } from '../topics/terms.ts';
-import type { PhraseFit } from './group-phrases.ts';
+import type { CandidatePhrase } from './phrase-candidates.ts';
+
+export interface PhraseFit extends Pick<CandidatePhrase, 'spelling' | 'texts'> {
+  /** Of the phrase, with its acronyms spelled out where they are known. */
+  readonly stems: readonly string[];
+  /** How well the phrase fits each paper, from 0 to 1, by group and member. */
+  readonly members: readonly ArrayLike<number>[];
+  /** The mean fit of all papers of the field. */
+  readonly inField: number;
+  /** 1 for a phrase that names a subject; less for a single word, a chance sequence of words, or a term of the whole field. */
+  readonly quality: number;
+}
 
 /** How well a phrase fits a paper, by where it appears. */
 const fitBy = { title: 1, keyword: 0.7, abstract: 0.4 } as const;
@@ -20,6 +31,12 @@ const citersCount = { record: 0.4, stub: 1 } as const;
 const maxCiters = 30;
 /** A name of a subject is in at least this many titles, and in this share of the papers that mention it. "Surface area" is mentioned in passing. */
 const inTitles = { count: 4, share: 0.3 } as const;
+/** A phrase that fits the whole field this well counts half as the name of a small part of it. */
+const commonInField = 0.15;
+/** What a single word, other than an acronym, counts beside a phrase: if it never stands alone, and if it always does. */
+const singleWord = { never: 0.1, always: 0.6 } as const;
+/** A phrase is a piece of a longer one that has this share of its titles: "series forecasting". */
+const minOfLonger = 0.65;
 
 interface Occurrences {
   /** For each wanted paper, the fit of the phrases that it has. */
@@ -28,12 +45,14 @@ interface Occurrences {
   readonly totals: readonly { fit: number; papers: number; titles: number }[];
 }
 
+/** Leaves out pieces of longer phrases. */
 export function phraseFits(
   graph: CitationGraph,
   texts: PaperTexts,
   groups: readonly (readonly number[])[],
-  phrases: readonly string[],
+  candidates: readonly CandidatePhrase[],
 ): PhraseFit[] {
+  const phrases = candidates.map(({ spelling }) => spelling);
   const citers = new Map(groups.flat().map((paper) => [paper, citersOf(graph, paper).subarray(0, maxCiters)]));
   const wanted = new Set([...citers].flatMap(([paper, own]) => [paper, ...own]));
   const longForm = longFormsIn(texts);
@@ -59,12 +78,22 @@ export function phraseFits(
     });
   });
   const records = recordCount(graph, texts);
-  return totals.map(({ fit, papers, titles }, at) => ({
-    stems: stems[at]!,
-    members: fits[at]!,
-    inField: fit / records,
-    usage: Math.min(1, titles / inTitles.count) * Math.min(1, titles / (papers || 1) / inTitles.share),
-  }));
+  const outside = Math.max(0, 1 - countRecords(graph, groups.flat()) / records);
+  const keys = stems.map((own) => ` ${own.join(' ')} `);
+  return candidates.flatMap(({ spelling, alone, texts }, at) => {
+    const { fit, papers, titles } = totals[at]!;
+    const isLonger = (key: string, other: number): boolean =>
+      totals[other]!.titles > minOfLonger * titles && key !== keys[at] && key.includes(keys[at]!);
+    if (keys.some(isLonger)) return [];
+    const inField = fit / records;
+    const usage = Math.min(1, titles / inTitles.count) * Math.min(1, titles / (papers || 1) / inTitles.share);
+    const form =
+      stems[at]!.length > 1 || /\p{Lu}/u.test(spelling)
+        ? 1
+        : (1 - alone) * singleWord.never + alone * singleWord.always;
+    const quality = (form * usage) / (1 + (outside * inField) / commonInField);
+    return { spelling, texts, stems: stems[at]!, members: fits[at]!, inField, quality };
+  });
 }
 
 const longForms = new WeakMap<PaperTexts, (word: string) => string>();

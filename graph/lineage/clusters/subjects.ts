@@ -6,7 +6,7 @@
  * there are as few of them as sections.
  */
 
-import type { CitationGraph } from '../arrays/citation-graph.ts';
+import { type CitationGraph, citersOf, referencesOf } from '../arrays/citation-graph.ts';
 import { namesOfPaper } from '../facts/name-index.ts';
 import type { PaperFacts } from '../facts/paper-facts.ts';
 import { type Clustering, leidenOnNetwork } from './leiden.ts';
@@ -61,33 +61,35 @@ export function divide(pairs: Likenesses, { resolution = 1, seed = 1, rounds = 1
   return { clusterOf, clusterCount, sizes, quality: found.quality, seed };
 }
 
-function vectorsOf(
-  graph: CitationGraph,
-  { titles, topics, notes }: ClusterFacts,
-  papers: readonly number[],
-): PaperVectors {
-  const { referenceOffsets, referenceTargets, citationOffsets, citationSources } = graph;
-  const referencesOf = (paper: number) =>
-    referenceTargets.subarray(referenceOffsets[paper]!, referenceOffsets[paper + 1]!);
-  const citersOf = (paper: number) => citationSources.subarray(citationOffsets[paper]!, citationOffsets[paper + 1]!);
+/** Describes papers by who cites them and by what they cite. */
+export function citationVectors(graph: CitationGraph, papers: readonly number[]): PaperVectors {
   const vectors = new PaperVectors(papers.length);
   // A paper counts among its own citers and references: so one that cites another is like it.
   vectors.add(shares.citers, {
     features: graph.paperCount,
     of: (at, tell) => {
-      for (const citing of citersOf(papers[at]!)) tell(citing, 1);
+      for (const citing of citersOf(graph, papers[at]!)) tell(citing, 1);
       tell(papers[at]!, 1);
     },
-    discount: (citing) => 1 / Math.sqrt(1 + referencesOf(citing).length / 20),
+    discount: (citing) => 1 / Math.sqrt(1 + referencesOf(graph, citing).length / 20),
   });
   vectors.add(shares.references, {
     features: graph.paperCount,
     of: (at, tell) => {
-      for (const cited of referencesOf(papers[at]!)) tell(cited, 1);
+      for (const cited of referencesOf(graph, papers[at]!)) tell(cited, 1);
       tell(papers[at]!, 1);
     },
-    discount: (cited) => 1 / Math.sqrt(1 + citersOf(cited).length / 50),
+    discount: (cited) => 1 / Math.sqrt(1 + citersOf(graph, cited).length / 50),
   });
+  return vectors;
+}
+
+function vectorsOf(
+  graph: CitationGraph,
+  { titles, topics, notes }: ClusterFacts,
+  papers: readonly number[],
+): PaperVectors {
+  const vectors = citationVectors(graph, papers);
   const words = titles.rarities.length;
   const tellWords = (paper: number, weight: number, tell: (word: number, weight: number) => void) => {
     const { offsets, targets } = titles.ofPaper;
@@ -98,15 +100,15 @@ function vectorsOf(
     features: words,
     of: (at, tell) => {
       tellWords(papers[at]!, 2, tell);
-      for (const other of referencesOf(papers[at]!)) tellWords(other, 0.2, tell);
-      for (const other of citersOf(papers[at]!).subarray(0, mostAround)) tellWords(other, 0.2, tell);
+      for (const other of referencesOf(graph, papers[at]!)) tellWords(other, 0.2, tell);
+      for (const other of citersOf(graph, papers[at]!).subarray(0, mostAround)) tellWords(other, 0.2, tell);
     },
   });
   // A classifier's topics split a field into its main topic and everything else: use them only where citations say little.
   const usesTopics = (paper: number): boolean =>
     notes?.get(paper)?.level !== undefined ||
     papers.length < fewPapers ||
-    referencesOf(paper).length + citersOf(paper).length === 0;
+    referencesOf(graph, paper).length + citersOf(graph, paper).length === 0;
   const carried = papers.map((paper) => (usesTopics(paper) ? namesOfPaper(topics, paper) : []));
   const numberOf = new Map([...new Set(carried.flat())].map((topic, number) => [topic, number]));
   vectors.add(shares.topics, {

@@ -23,9 +23,9 @@ const vagueWords = new Set(
     .split(/\s+/)
     .map(singular),
 );
-/** A phrase with one of these endings describes a paper ("compactness result"), or is an adjective. */
+/** A phrase with one of these endings describes a paper ("compactness result"), or is an adjective. Indexers give "humans" to most of medicine. */
 const noNoun =
-  /(?:\b(?:result|methodology|framework|application|implication|technology|paradigm|scheme)s?|[^e]ed|sawn|grown|drawn|driven|borne|(?<!fami|assemb|anoma|supp|po)ly|ous|less|\p{L}{3}[^i][ai]ble)$/u;
+  /(?:^humans|\b(?:result|methodology|framework|application|implication|technology|paradigm|scheme)s?|[^e]ed|sawn|grown|drawn|driven|borne|(?<!fami|assemb|anoma|supp|po)ly|ous|less|\p{L}{3}[^i][ai]ble)$/u;
 /** A phrase does not cross these words: prepositions, the verbs with which titles report findings, and other languages' grammar. */
 const joiningWords = new Set(
   `across affect affects along among applied around associated assessing based behind beyond comparing despite developing different during
@@ -77,11 +77,13 @@ function lowerExceptAcronyms(text: string): string {
 
 /** An article follows a verb, and a word such as "review" an adjective. */
 function continues(next: string): boolean {
-  return /^(?:an?|the)$/.test(next) || (stopWords.has(next) && !grammarWords.has(next));
+  return /^(?:an?|the)$/.test(next) || (isStopWord(next) && !grammarWords.has(next));
 }
+
+const isStopWord = (word: string): boolean => stopWords.has(word) || stopWords.has(singular(word));
 
 const isContentWord = memoize((word): boolean => {
   if (vagueWords.has(singular(word))) return true;
   if (/^(?:\p{Lu}{2}|\dD)$/u.test(word)) return !/^I[IV]$/.test(word) && !stopWords.has(word.toLowerCase());
-  return word.length > 2 && !stopWords.has(word.toLowerCase()) && !joiningWords.has(word) && !/^\d|-$/.test(word);
+  return word.length > 2 && !isStopWord(word.toLowerCase()) && !joiningWords.has(word) && !/^\d|-$/.test(word);
 });

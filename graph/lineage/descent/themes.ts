@@ -1,111 +1,104 @@
 /**
- * Divides a family tree into its lines of work. Papers are first grouped by the similarity that also finds the clusters of a
- * field. Once the groups have names, each name becomes a theme of the papers that it fits, as in Lingo (Osiński and Weiss, 2005).
+ * Divides a family tree into its lines of work. Names come first, as in Lingo (Osiński and Weiss, 2005): a theme is the papers
+ * that a name fits. A name marks a line of work if its papers are also close by citations, which those of "risk factors" are not.
+ * `npm run bench:themes` measures a change.
  */
-import { type CitationGraph, citersOf, referencesOf } from '../arrays/citation-graph.ts';
-import { divide, likenessesAmong } from '../clusters/subjects.ts';
-import type { PaperFacts } from '../facts/paper-facts.ts';
-import type { TreePaper } from './family-tree.ts';
+import { debuglog } from 'node:util';
+import { isAlike, minLift } from '../clusters/group-phrases.ts';
+import type { Neighbour } from '../clusters/paper-vectors.ts';
+import type { PhraseFit } from '../clusters/phrase-fits.ts';
 
-/** Of a larger tree the best papers are divided, and the others follow their parents. */
-const maxDivided = 300;
-export const themeCount = { min: 3, max: 8 } as const;
-/** The resolution changes by this factor, at most so many times, until the number of groups is in range. */
-const search = { factor: 1.07, steps: 4, maxGroups: 10 } as const;
-/** A name needs this score, or this part of the median of the groups' first names, which is low where few works have titles. */
-const minScore = { always: 0.05, ofMedian: 0.35 } as const;
-const minThemePapers = 3;
-/** A name fits a paper of its own group from an abstract's mention on, and takes a paper of another group only by its title. */
-const minFit = { own: 0.35, foreign: 1 } as const;
-/** A name that fits this share of its group stands for the rest of it too. */
-const minCoverage = 0.2;
+const debug = debuglog('stemma-names');
 
-interface Name {
-  readonly score: number;
-  /** How well it fits a paper, from 0 to 1. */
-  readonly fit: (paper: number) => number;
-}
+export const themeCount = { min: 3, max: 12 } as const;
+/** A theme has at least this many papers, and this share of the tree. */
+const minSize = { papers: 3, share: 0.015 } as const;
+/** A name covers a paper if its fit there and at the paper's neighbours adds up to this: a keyword does, a mention in the abstract needs more. */
+const minFit = 0.5;
+/** What a further theme must add for each of its papers. */
+const minGain = 0.05;
+/** A paper that no name covers joins the theme that has this share of its neighbours. */
+const minNeighbours = 0.4;
 
-/** Returns groups of similar papers, each with its best papers first. @param worth of each paper of the tree, the highest first */
-export function groupsOfTree(
-  graph: CitationGraph,
-  facts: PaperFacts,
-  tree: readonly TreePaper[],
-  worth: ReadonlyMap<number, number>,
-): number[][] {
-  const divided = [...worth.keys()].slice(0, maxDivided).sort((a, b) => a - b);
-  const pairs = likenessesAmong(graph, facts, divided);
-  let found = divide(pairs, { rounds: 1 });
-  for (let step = 0, resolution = 1; step < search.steps; step++) {
-    if (found.clusterCount >= themeCount.min && found.clusterCount <= search.maxGroups) break;
-    resolution *= found.clusterCount < themeCount.min ? search.factor : 1 / search.factor;
-    found = divide(pairs, { resolution, rounds: 1 });
-  }
-  const { clusterOf, clusterCount } = found;
-  const groupOf = new Map(divided.map((paper, at) => [paper, clusterOf[at]]));
-  for (const { paper, parent } of tree) if (!groupOf.has(paper)) groupOf.set(paper, groupOf.get(parent ?? -1));
-  return Array.from({ length: clusterCount }, (_, at) =>
-    [...worth.keys()].filter((paper) => groupOf.get(paper) === at),
-  );
+/** For each paper, its nearest ones. */
+type Neighbours = readonly (readonly Neighbour[])[];
+
+interface Candidate {
+  readonly name: PhraseFit;
+  /** How much better than by chance the name fits the neighbours of its papers, as a share of how well it fits those. */
+  readonly cohesion: number;
+  /** By the place of each paper that it covers: what the name says of it. */
+  readonly values: ReadonlyMap<number, number>;
 }
 
 /**
- * Gives each paper to the name that fits it best, else to the name of its group whose papers it cites or is cited by most.
- * Other papers get no theme, and a name that fits too few papers is dropped.
- * @param proposed the names of each group, best first
+ * Adds the name that says most beyond those chosen so far, until none adds enough. A paper goes to the name that says most of it,
+ * so a narrow name can take papers from a broad one.
+ * @param names measured on one group: the papers of the tree
+ * @returns the places of each theme's papers
  */
-export function papersOfNames<N extends Name>(
-  graph: CitationGraph,
-  groups: readonly (readonly number[])[],
-  proposed: readonly (readonly N[])[],
-): Map<N, number[]> {
-  const names = bestNames(groups, proposed);
-  const themes = new Map(names.flat().map((name): [N, number[]] => [name, []]));
-  const nameOf = new Map<number, N>();
-  const coverages = new Map(names.flatMap((own, at) => own.map((name) => [name, mean(groups[at]!.map(name.fit))])));
-  groups.forEach((group, at) => {
-    for (const paper of group) {
-      const lead = (name: N): number =>
-        name.fit(paper) - (names[at]!.includes(name) ? Math.min(minFit.own, coverages.get(name)!) : minFit.foreign);
-      const name = bestOf([...names[at]!, ...themes.keys()], lead, 0);
-      if (name === undefined) continue;
-      nameOf.set(paper, name);
-      themes.get(name)!.push(paper);
+export function chooseThemes(names: readonly PhraseFit[], neighbours: Neighbours): Map<PhraseFit, number[]> {
+  const minPapers = Math.max(minSize.papers, minSize.share * neighbours.length);
+  const owners = neighbours.map((): Candidate | undefined => undefined);
+  const gainOf = (candidate: Candidate) => {
+    const offer = { candidate, papers: [] as number[], gain: 0 };
+    for (const [at, value] of candidate.values) {
+      const gain = value - (owners[at]?.values.get(at) ?? 0);
+      if (gain <= 0) continue;
+      offer.papers.push(at);
+      offer.gain += gain;
     }
-  });
-  for (const [name, papers] of themes) if (papers.length < minThemePapers) themes.delete(name);
-  groups.forEach((group, at) => {
-    const own = names[at]!.filter((name) => themes.has(name));
-    for (const paper of group.filter((each) => !themes.has(nameOf.get(each)!))) {
-      const neighbours = [...referencesOf(graph, paper), ...citersOf(graph, paper)];
-      const links = (name: N): number => neighbours.filter((other) => nameOf.get(other) === name).length;
-      const name =
-        bestOf(own, links, 1) ??
-        own.find((each) => coverages.get(each)! >= minCoverage) ??
-        bestOf([...themes.keys()], links, 2);
-      if (name !== undefined) themes.get(name)!.push(paper);
-    }
+    return offer;
+  };
+  let open = names.map((name) => candidateOf(name, neighbours));
+  const chosen: Candidate[] = [];
+  while (chosen.length < themeCount.max) {
+    const offers = open
+      .map(gainOf)
+      .filter(({ papers, gain }) => papers.length >= minPapers && gain >= minGain * papers.length)
+      // An acronym and its long form have the same gain; the long form comes first.
+      .sort((a, b) => b.gain - a.gain || b.candidate.name.spelling.length - a.candidate.name.spelling.length);
+    if (offers[0] === undefined) break;
+    if (debug.enabled) debug('theme %d:%s', chosen.length + 1, offers.slice(0, 5).map(explain).join(''));
+    const { candidate, papers } = offers[0];
+    chosen.push(candidate);
+    for (const at of papers) owners[at] = candidate;
+    open = offers.map((offer) => offer.candidate).filter(({ name }) => !isAlike(name, candidate.name));
+  }
+  const kept = chosen.filter((theme) => owners.filter((owner) => owner === theme).length >= minPapers);
+  const themes = new Map(kept.map(({ name }): [PhraseFit, number[]] => [name, []]));
+  neighbours.forEach((own, at) => {
+    const theme =
+      kept.find((each) => each === owners[at]) ??
+      kept.find((each) => meanAround(own, (other) => Number(owners[other] === each)) >= minNeighbours);
+    if (theme !== undefined) themes.get(theme.name)!.push(at);
   });
   return themes;
 }
 
-/** Keeps the names that tell most papers from the others. */
-function bestNames<N extends Name>(groups: readonly (readonly number[])[], proposed: readonly (readonly N[])[]): N[][] {
-  const scores = proposed.flatMap(([first]) => first?.score ?? []).sort((a, b) => a - b);
-  const kept = proposed
-    .flatMap((own, at) => own.map((name, place) => ({ name, weight: (name.score * groups[at]!.length) / (1 + place) })))
-    .filter(({ name }) => name.score >= Math.min(minScore.always, minScore.ofMedian * scores[scores.length >> 1]!))
-    .sort((a, b) => b.weight - a.weight)
-    .slice(0, themeCount.max);
-  return proposed.map((own) => own.filter((each) => kept.some(({ name }) => name === each)));
+function candidateOf(name: PhraseFit, neighbours: Neighbours): Candidate {
+  const fits = name.members[0]!;
+  const around = neighbours.map((own) => meanAround(own, (other) => fits[other]!));
+  const sumOf = (value: (at: number) => number): number => around.reduce((sum, _, at) => sum + value(at), 0);
+  const chance = Math.max(name.inField, sumOf((at) => fits[at]!) / around.length);
+  const cohesion = sumOf((at) => fits[at]! * (around[at]! - minLift * chance)) / sumOf((at) => fits[at]! ** 2);
+  const values = new Map<number, number>();
+  around.forEach((near, at) => {
+    if (fits[at]! + near >= minFit) values.set(at, name.quality * cohesion * (fits[at]! + near));
+  });
+  return { name, cohesion, values };
 }
 
-/** The first item with the highest score, if that is at least `min`. */
-function bestOf<T>(items: readonly T[], score: (item: T) => number, min: number): T | undefined {
-  const scores = items.map(score);
-  return items[scores.indexOf(Math.max(min, ...scores))];
+/** The mean of a value over a paper's neighbours, weighted by their similarity. */
+function meanAround(neighbours: readonly Neighbour[], value: (paper: number) => number): number {
+  let [sum, weights] = [0, 0];
+  for (const { paper, weight } of neighbours) {
+    sum += weight * value(paper);
+    weights += weight;
+  }
+  return sum && sum / weights;
 }
 
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
+function explain({ candidate: { name, cohesion }, gain }: { candidate: Candidate; gain: number }): string {
+  return `\n  gain ${gain.toFixed(2)}  cohesion ${cohesion.toFixed(2)}  quality ${name.quality.toFixed(2)}  ${name.spelling}`;
 }

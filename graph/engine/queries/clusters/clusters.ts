@@ -43,7 +43,7 @@ export async function clustersOf(
   const naming = shown.map((number) =>
     recorded[number]!.length < minRecords ? [...recorded[number]!, ...stubs[number]!] : recorded[number]!,
   );
-  const names = (await groupNames(store, loaded, facts, naming)).map((name) => name.map(({ term }) => term));
+  const names = await groupNames(store, loaded, facts, naming);
   const partsOf = new Map<number, SubjectParts>();
   for (const number of shown) partsOf.set(number, await subjectParts(store, loaded, facts, recorded[number]!));
   const papers = await NumberedPapers.fetch(

@@ -1,5 +1,5 @@
 /**
- * Names groups of papers so that each name tells its group from the others: clusters, and the themes of a tree.
+ * Names groups of papers so that each name tells its group from the others.
  * With `NODE_DEBUG=stemma-names`, any command prints the candidates of each group.
  */
 import { debuglog } from 'node:util';
@@ -8,7 +8,6 @@ import { type GroupPhrases, groupPhrases } from '../../../lineage/clusters/group
 import { phraseFits } from '../../../lineage/clusters/phrase-fits.ts';
 import { writtenName } from '../../../lineage/facts/name-index.ts';
 import { areCurated, type PaperFacts } from '../../../lineage/facts/paper-facts.ts';
-import { countRecords, recordCount } from '../../../lineage/topics/match-words.ts';
 import { tally } from '../../../model/group-by.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
 import type { LoadedGraph } from '../../memory/loaded-graph.ts';
@@ -24,38 +23,18 @@ const minCovered = 0.6;
 /** A large group is named from an even sample of this size. */
 const maxMeasured = 250;
 
-export interface GroupTerm {
-  readonly term: string;
-  /** How well it tells its group from the others, up to 1. */
-  readonly score: number;
-  /** How well it fits a paper of any of the groups, from 0 to 1. */
-  readonly fit: (paper: number) => number;
-}
-
-export interface NamingOptions {
-  /** Terms for each group at most. */
-  readonly limit?: number;
-  /** Only so many papers at the start of each group propose names. */
-  readonly proposing?: number;
-}
-
 /** Returns the terms of each group, best first: curated topics, else phrases of its texts, else other topics, else none. */
 export async function groupNames(
   store: GraphStore,
   { graph }: LoadedGraph,
   facts: PaperFacts,
   groups: readonly (readonly number[])[],
-  { limit = maxTerms, proposing = maxMeasured }: NamingOptions = {},
-): Promise<GroupTerm[][]> {
+  limit = maxTerms,
+): Promise<string[][]> {
   const measured = groups.map((group) => group.filter((_, at) => at % Math.ceil(group.length / maxMeasured) === 0));
-  const texts = await Promise.all(measured.map((group) => groupTexts(store, graph, group.slice(0, proposing))));
-  const phrases = groupPhrases(texts, {
-    limit,
-    outside: Math.max(0, 1 - countRecords(graph, groups.flat()) / recordCount(graph, facts.texts)),
-    measure: (candidates) => phraseFits(graph, facts.texts, measured, candidates),
-  });
+  const texts = await Promise.all(measured.map((group) => groupTexts(store, graph, group)));
+  const phrases = groupPhrases(texts, { limit, measure: (found) => phraseFits(graph, facts.texts, measured, found) });
   if (debug.enabled) phrases.forEach((own, at) => void debug('%s', explain(own, groups[at]!.length)));
-  const places = new Map(measured.flatMap((own, group) => own.map((paper, at) => [paper, { group, at }])));
   // Works known only from citations have no topics, and do not count against one.
   const recorded = groups.map((group) => group.filter((paper) => !isStub(graph, paper)));
   const everywhere = topicCounts(facts, recorded.flat());
@@ -63,30 +42,20 @@ export async function groupNames(
   const taken = new Set<string>();
   return recorded.map((members, group) => {
     const covering = coveringTopics(facts, members, shareInAll);
-    const topics = (covering.length <= limit ? covering : []).map((topic) => ({
-      term: writtenName(facts.topics, topic),
-      score: topicCounts(facts, members).get(topic)! / members.length,
-      fit: (paper: number) => Number(topicsOf(facts, paper).includes(topic)),
-    }));
-    const own = phrases[group]!.chosen.map(({ spelling, score, members: fits }) => ({
-      score,
-      term: withProperNames(spelling, texts[group]!),
-      fit: (paper: number) => (places.has(paper) ? fits[places.get(paper)!.group]![places.get(paper)!.at]! : 0),
-    }));
+    const topics = (covering.length <= limit ? covering : []).map((topic) => writtenName(facts.topics, topic));
+    const own = phrases[group]!.chosen.map(({ spelling }) => withProperNames(spelling, texts[group]!));
     // A classifier's topics are often too wide, or homonyms, which it marks with brackets: "Black hole (networking)".
-    const choices = areCurated(facts, members)
-      ? [topics, own]
-      : [own, topics.filter(({ term }) => !term.includes('('))];
-    const free = choices.map((each) => each.filter(({ term }) => !taken.has(term.toLowerCase())));
+    const choices = areCurated(facts, members) ? [topics, own] : [own, topics.filter((term) => !term.includes('('))];
+    const free = choices.map((each) => each.filter((term) => !taken.has(term.toLowerCase())));
     const name = free.find(({ length }) => length > 0) ?? [];
-    if (name[0] !== undefined) taken.add(name[0].term.toLowerCase());
+    if (name[0] !== undefined) taken.add(name[0].toLowerCase());
     return name;
   });
 }
 
 function explain({ chosen, offers }: GroupPhrases, size: number): string {
-  const lines = offers.slice(0, 8).map(({ spelling, score, coverage, inField, usage }) => {
-    const figures = Object.entries({ score, coverage, inField, usage }).map(
+  const lines = offers.slice(0, 8).map(({ spelling, score, coverage, inField, quality }) => {
+    const figures = Object.entries({ score, coverage, inField, quality }).map(
       ([name, value]) => `${name} ${value.toFixed(3)}`,
     );
     return `\n  ${figures.join('  ')}  ${spelling}`;

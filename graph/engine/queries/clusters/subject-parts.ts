@@ -56,10 +56,10 @@ export async function subjectParts(
   const unsure = new Set(between.map((place) => papers[place]!));
   const members = Array.from({ length: clusterCount }, (_, part) => papers.filter((_, at) => clusterOf[at] === part));
   // Three topics together are no name for a few papers.
-  const names = await groupNames(store, loaded, facts, members, { limit: 2 });
+  const names = await groupNames(store, loaded, facts, members, 2);
   const parts = members.map(
     (own, part): SubjectPart => ({
-      terms: names[part]!.length > 0 ? names[part]!.map(({ term }) => term) : [`cluster ${part + 1}`],
+      terms: names[part]!.length > 0 ? names[part]! : [`cluster ${part + 1}`],
       papers: own,
       keyPapers: keyPapersOf(loaded.graph, own, keyPapers),
       between: own.filter((paper) => unsure.has(paper)),

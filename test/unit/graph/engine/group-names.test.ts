@@ -16,8 +16,7 @@ async function fieldOf(groups, others = [], citations = []) {
   const numbers = groups.map((group, at) => group.map((_, place) => loaded.graph.ids.numberOf(`x:${at}-${place}`)));
   return [store, loaded, await loaded.facts([]), numbers] as const;
 }
-const termsOf = async (...field) =>
-  (await groupNames(...(await fieldOf(...field)))).map((name) => name.map(({ term }) => term));
+const termsOf = async (...field) => groupNames(...(await fieldOf(...field)));
 const many = (count: number, title: string) => Array.from({ length: count }, (_, at) => `${title} in ${1900 + at}`);
 const logic = many(4, 'Modal logic');
 
@@ -51,6 +50,15 @@ describe('the name of a group', () => {
     ];
     const [first, second] = await termsOf(groups, many(30, 'Other things'));
     expect([first, second]).toEqual([['optical coherence tomography'], ['glaucoma']]);
+  });
+
+  it('is no piece of a phrase that most of its titles have', async () => {
+    const group = [
+      ...many(3, 'Time series forecasting'),
+      ...many(3, 'Time-series forecasting'),
+      'On series forecasting',
+    ];
+    expect((await termsOf([group, logic]))[0]).toEqual(['time series forecasting']);
   });
 
   it('capitalizes both names of a pair, though the second is in the dictionary', async () => {

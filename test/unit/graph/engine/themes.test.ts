@@ -36,6 +36,29 @@ describe('the themes of a tree', () => {
     expect(themes.find(({ papers }) => papers.includes('x:moved')).name).toBe('Traffic congestion');
   });
 
+  it('are not named by a phrase whose papers lie in all directions', async () => {
+    const field = themedField();
+    const papers = field.papers.map((paper) =>
+      /[a-z][25]$/.test(paper.id) ? { ...paper, title: `${paper.title}: risk factors` } : paper,
+    );
+    const sizes = ({ themes }) => themes.map(({ name, size }) => [name, size]);
+    expect(sizes(await treeOf({ ...field, papers }))).toEqual(sizes(await treeOf()));
+  });
+
+  it('take a paper without the name only if it is close to their papers', async () => {
+    const field = themedField();
+    const cites = { 'x:near': ['root', 'flow0', 'flow3', 'flow5', 'flow7'], 'x:far': ['root', 'old'] };
+    field.papers.push(storedPaper('x:old', { year: 1980 }), storedPaper('x:twin', { title: 'Soap', year: 2005 }));
+    for (const [id, cited] of Object.entries({ ...cites, 'x:twin': cites['x:far'] })) {
+      if (id !== 'x:twin') field.papers.push(storedPaper(id, { title: 'Remarks', year: 2005 }));
+      field.citations.push(...cited.map((other) => citation(id, `x:${other}`)));
+    }
+    const { themes, papers } = await treeOf(field);
+    const nameOf = (id) => themes.find((theme) => theme.papers.includes(id))?.name;
+    expect(papers.map(({ paper }) => paper.id)).toContain('x:far');
+    expect([nameOf('x:near'), nameOf('x:far')]).toEqual(['Gradient flows', undefined]);
+  });
+
   it('are found once for a tree, whatever its limit', async () => {
     const engine = openEngine({ store: await storeWith(themedField()) });
     const reads = vi.spyOn(engine.store, 'papers');
@@ -46,7 +69,7 @@ describe('the themes of a tree', () => {
     };
     const [first, second] = [await ask(100), await ask(200)];
     expect(second.names).toEqual(first.names);
-    expect(second.reads).toBeLessThanOrEqual(first.reads - first.names.length);
+    expect(second.reads).toBeLessThan(first.reads);
   });
 
   it('are absent from a small tree', async () => {
