@@ -1,5 +1,6 @@
 /** The Express application. It never listens, so that tests and other servers can hold it; see `listen.ts`. */
 import { join } from 'node:path';
+import { parse } from 'node:querystring';
 import express, { type Express, type RequestHandler } from 'express';
 import { rateLimit } from 'express-rate-limit';
 import helmet from 'helmet';
@@ -11,7 +12,6 @@ import { pathHider } from './http/hide-paths.ts';
 import { Metrics } from './http/metrics.ts';
 import { type Log, observe } from './http/observe.ts';
 import { HttpProblem } from './http/problem.ts';
-import { parseQueryString } from './http/query-string.ts';
 import type { AnyRoute, ApiDescription } from './http/route.ts';
 import { checkHostAndOrigin, isForWatchers, isReadingClosed, requireToken } from './http/safety.ts';
 import { serveRoutes } from './http/serve-routes.ts';
@@ -55,7 +55,8 @@ export function createApp({
   const app = express();
   const metrics = new Metrics(() => jobs.all().filter(({ status }) => !isEnded(status)).length);
   app.disable('x-powered-by');
-  app.set('query parser', parseQueryString);
+  // Express's own parser drops the parameters after the thousandth without a word.
+  app.set('query parser', (text: string) => parse(text, '&', '=', { maxKeys: 0 }));
   app.set('trust proxy', config.trustedProxies.length > 0 && [...config.trustedProxies]);
   app.use(observe(log, metrics, config));
   app.use(withoutPrefix(config.basePath));

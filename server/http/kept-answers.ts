@@ -4,14 +4,14 @@
  */
 import { type GraphStore, VersionCache } from '../../graph/index.ts';
 import type { EventsReply } from './events.ts';
-import type { AnswerText } from './send-text.ts';
+import type { TextReply } from './send-text.ts';
 
 const mostBytes = 16_000_000;
 /** Counted for each answer beside its text, so that short ones cannot pile up. */
 const bytesPerAnswer = 16_000;
 const longestAnswer = 400_000;
 
-type Reply = AnswerText | EventsReply;
+type Reply = TextReply | EventsReply;
 
 export class KeptAnswers {
   readonly #store: Pick<GraphStore, 'version'>;

@@ -2,26 +2,12 @@
  * All errors in one shape (RFC 9457), and the HTTP status of each error code. Codes are stable; titles and details are
  * for people and may change.
  */
-import { type ErrorCode, isStemmaError, type Paper, type SaidQuestion } from '../../graph/index.ts';
+import type { Answer } from '../../graph/answers/answer.ts';
+import { isStemmaError } from '../../graph/index.ts';
+import type { problem as problemSchema } from '../schemas/service.ts';
 
-/** Codes of `graph/model/errors.ts`, and those that only HTTP knows. */
-export type ProblemCode =
-  | ErrorCode
-  | 'unauthorized'
-  | 'method-not-allowed'
-  | 'unsupported-media-type'
-  | 'not-understood'
-  | 'too-many-requests'
-  | 'headers-too-large'
-  | 'overloaded'
-  | 'timed-out';
-
-interface ProblemKind {
-  readonly status: number;
-  readonly title: string;
-}
-
-export const problemKinds: Readonly<Record<ProblemCode, ProblemKind>> = {
+/** The codes of `graph/model/errors.ts`, and those that only HTTP has. */
+export const problemKinds = {
   'bad-input': { status: 400, title: 'Invalid request' },
   'wrong-use': { status: 400, title: 'Invalid use' },
   unauthorized: { status: 401, title: 'Token required' },
@@ -44,52 +30,27 @@ export const problemKinds: Readonly<Record<ProblemCode, ProblemKind>> = {
   'source-unavailable': { status: 503, title: 'Metadata source unavailable' },
   overloaded: { status: 503, title: 'Overloaded' },
   'timed-out': { status: 503, title: 'Timed out' },
-};
+} as const;
 
-export interface Problem {
-  readonly type: string;
-  readonly title: string;
-  readonly status: number;
-  readonly detail: string;
-  readonly code: ProblemCode;
-  readonly instance: string;
-  /** What the reader can do about it. */
-  readonly hint?: string;
-  /** Each parameter or field that does not fit. */
-  readonly errors?: readonly { readonly where: string; readonly message: string }[];
-  /** With `not-understood`: the nearest questions that can be answered. */
-  readonly choices?: readonly SaidQuestion[];
-  /** With `not-understood`: the best search hits for the words. */
-  readonly papers?: readonly Paper[];
-  /** With `not-understood`: what was asked about, to fetch as a topic. */
-  readonly topic?: string;
-}
+type ProblemCode = keyof typeof problemKinds;
+type Problem = Answer<typeof problemSchema>;
+type Details = Pick<Problem, 'hint' | 'errors' | 'choices' | 'papers' | 'topic'>;
 
 /** An error that already knows how it looks over HTTP. */
 export class HttpProblem extends Error {
   readonly code: ProblemCode;
-  readonly hint: string | undefined;
-  readonly errors: Problem['errors'];
-  readonly choices: Problem['choices'];
-  readonly papers: Problem['papers'];
-  readonly topic: Problem['topic'];
+  readonly details: Details;
   readonly headers: Readonly<Record<string, string>>;
 
   constructor(
     code: ProblemCode,
     detail: string,
-    more: Pick<Problem, 'hint' | 'errors' | 'choices' | 'papers' | 'topic'> & {
-      readonly headers?: Record<string, string>;
-    } = {},
+    { headers = {}, ...details }: Details & { readonly headers?: Record<string, string> } = {},
   ) {
     super(detail);
     this.code = code;
-    this.hint = more.hint;
-    this.errors = more.errors;
-    this.choices = more.choices;
-    this.papers = more.papers;
-    this.topic = more.topic;
-    this.headers = more.headers ?? {};
+    this.details = details;
+    this.headers = headers;
   }
 }
 
@@ -97,30 +58,15 @@ export class HttpProblem extends Error {
 export function toHttpProblem(error: unknown): HttpProblem {
   if (error instanceof HttpProblem) return error;
   if (isStemmaError(error)) {
-    const retry = error.code === 'store-busy' ? { headers: { 'Retry-After': '1' } } : {};
-    return new HttpProblem(error.code, error.message, {
-      ...retry,
-      ...(error.hint === null ? {} : { hint: error.hint }),
-    });
+    const headers = error.code === 'store-busy' ? { 'Retry-After': '1' } : {};
+    return new HttpProblem(error.code, error.message, { headers, hint: error.hint ?? undefined });
   }
   return fromExpress(error) ?? new HttpProblem('internal', 'Unexpected error; the log of the server has the details.');
 }
 
-export function problemBody(problem: HttpProblem, instance: string): Problem {
-  const { status, title } = problemKinds[problem.code];
-  return {
-    type: `urn:stemma:problem:${problem.code}`,
-    title,
-    status,
-    detail: problem.message,
-    code: problem.code,
-    instance,
-    ...(problem.hint === undefined ? {} : { hint: problem.hint }),
-    ...(problem.errors === undefined ? {} : { errors: problem.errors }),
-    ...(problem.choices === undefined ? {} : { choices: problem.choices }),
-    ...(problem.papers === undefined ? {} : { papers: problem.papers }),
-    ...(problem.topic === undefined ? {} : { topic: problem.topic }),
-  };
+export function problemBody({ code, message, details }: HttpProblem, instance: string): Problem {
+  const { status, title } = problemKinds[code];
+  return { type: `urn:stemma:problem:${code}`, title, status, detail: message, code, instance, ...details };
 }
 
 /** What Express and its body parser throw: errors with a `status` and, for bodies, a `type`. */

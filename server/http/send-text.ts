@@ -8,8 +8,8 @@ const compress = promisify(gzip);
 /** Shorter answers fit a few packets as they are. */
 const compressedFrom = 10_000;
 
-/** An answer as it is sent, however often. */
-export class AnswerText {
+/** An answer as it is sent: JSON, or a file in another format. */
+export class TextReply {
   readonly body: Buffer;
   readonly mediaType: string;
   /** Browsers save an answer with a name as a file. */
@@ -32,7 +32,7 @@ export class AnswerText {
   }
 }
 
-export async function sendText(request: Request, response: Response, answer: AnswerText): Promise<void> {
+export async function sendText(request: Request, response: Response, answer: TextReply): Promise<void> {
   const { body, mediaType, fileName } = answer;
   if (fileName !== null) response.set('Content-Disposition', `attachment; filename="${fileName}"`);
   response.type(mediaType).vary('Accept-Encoding');

@@ -8,15 +8,15 @@ import { KeptAnswers } from './kept-answers.ts';
 import { noteRoute } from './observe.ts';
 import { HttpProblem } from './problem.ts';
 import { requestSignal } from './request-signal.ts';
-import { type AnyRoute, expressPath, FileReply, type ServerContext } from './route.ts';
+import { type AnyRoute, expressPath, type ServerContext } from './route.ts';
 import { hasToken, requireToken } from './safety.ts';
-import { AnswerText, sendText } from './send-text.ts';
+import { sendText, TextReply } from './send-text.ts';
 
 /** In bytes: 5,000 ids of ordinary length fit. */
 const longestBody = 1_000_000;
 const heavyQuestions = { running: 4, waiting: 64 };
 /** Of one question, with its time in the queue. */
-export const defaultTimeLimitMs = 120_000;
+const defaultTimeLimitMs = 120_000;
 
 export function serveRoutes(app: IRouter, context: ServerContext, timeLimitMs = defaultTimeLimitMs): void {
   const kept = new KeptAnswers(context.engine.store);
@@ -59,7 +59,8 @@ function answer(route: AnyRoute, context: ServerContext, kept: KeptAnswers, time
     const ask = async (signal: AbortSignal) => {
       const work = () => route.handle(input, { ...context, signal, isOwner });
       const reply = await (gate === undefined ? work() : gate.run(work, signal));
-      return reply instanceof EventsReply ? reply : toText(reply, hidePaths);
+      if (reply instanceof EventsReply || reply instanceof TextReply) return reply;
+      return new TextReply(hidePaths(JSON.stringify(reply)), 'json', null);
     };
     const signal = requestSignal(response, timeLimitMs);
     // A list may be a collection, which changes while the graph does not.
@@ -70,11 +71,6 @@ function answer(route: AnyRoute, context: ServerContext, kept: KeptAnswers, time
     response.set('Cache-Control', 'no-cache');
     await sendText(request, response, reply);
   };
-}
-
-function toText(reply: unknown, hidePaths: (text: string) => string): AnswerText {
-  if (reply instanceof FileReply) return new AnswerText(reply.text, reply.mediaType, reply.fileName);
-  return new AnswerText(hidePaths(JSON.stringify(reply)), 'json', null);
 }
 
 function readInput(route: AnyRoute, request: Request): { params: never; query: never; body: never } {

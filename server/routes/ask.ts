@@ -3,7 +3,6 @@ import { ask, askTyped, understandText } from '../../graph/index.ts';
 import { HttpProblem } from '../http/problem.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { askBody, asked, askQuery, understood } from '../schemas/ask.ts';
-import { noQuery } from '../schemas/parameters.ts';
 
 export const askRoutes: readonly AnyRoute[] = [
   route({
@@ -41,9 +40,7 @@ export const askRoutes: readonly AnyRoute[] = [
     method: 'post',
     path: '/api/ask',
     summary: 'Answers a typed question, as `GET /api/ask` gives it: `{ "question" }`',
-    example: '/api/ask',
     heavy: true,
-    query: noQuery,
     body: askBody,
     response: asked,
     handle: ({ body }, { engine, signal }) => askTyped(engine, body.question, signal),

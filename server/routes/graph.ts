@@ -3,8 +3,9 @@ import type { z } from 'zod';
 import { subgraph } from '../../graph/answers/paper.ts';
 import { type ExportFormat, exportFormats, formatInfo } from '../../graph/export/export-formats.ts';
 import { exportSelection, type Selection } from '../../graph/export/export-selection.ts';
-import { type AnyRoute, FileReply, type RouteContext, route } from '../http/route.ts';
-import { exportBody, exportQuery, graphBody, graphQuery, noQuery } from '../schemas/parameters.ts';
+import { type AnyRoute, type RouteContext, route } from '../http/route.ts';
+import { TextReply } from '../http/send-text.ts';
+import { exportBody, exportQuery, graphBody, graphQuery } from '../schemas/parameters.ts';
 
 const files = [...new Set(exportFormats.map((format) => formatInfo[format].mediaType))];
 
@@ -12,9 +13,9 @@ async function exported(
   { engine, signal }: RouteContext,
   selection: Selection,
   format: ExportFormat,
-): Promise<FileReply> {
+): Promise<TextReply> {
   const { mediaType, extension } = formatInfo[format];
-  return new FileReply(await exportSelection(engine, selection, format, signal), mediaType, `stemma.${extension}`);
+  return new TextReply(await exportSelection(engine, selection, format, signal), mediaType, `stemma.${extension}`);
 }
 
 function selectionOf({ id, ask, list }: z.output<typeof exportQuery>): Selection {
@@ -37,9 +38,7 @@ export const graphRoutes: readonly AnyRoute[] = [
     method: 'post',
     path: '/api/graph',
     summary: 'The same, for more ids than an address holds',
-    example: '/api/graph',
     heavy: true,
-    query: noQuery,
     body: graphBody,
     response: subgraph,
     handle: ({ body }, { engine }) => engine.subgraph(body.ids),
@@ -58,9 +57,7 @@ export const graphRoutes: readonly AnyRoute[] = [
     method: 'post',
     path: '/api/export',
     summary: 'The same, for more ids than an address holds',
-    example: '/api/export',
     heavy: true,
-    query: noQuery,
     body: exportBody,
     files,
     handle: ({ body }, context) => exported(context, { papers: body.ids, notIn: body.notIn }, body.format),

@@ -4,10 +4,10 @@ import { expandDirections, expandOptions, maxTitles } from '../../graph/answers/
 import { hasDemo, isDemoList } from '../../ingest/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { runningJob } from '../schemas/jobs.ts';
-import { noQuery, paperParams } from '../schemas/parameters.ts';
+import { paperParams } from '../schemas/parameters.ts';
 import { offersZotero } from './zotero.ts';
 
-const job = { method: 'post', writes: true, query: noQuery, response: runningJob } as const;
+const job = { method: 'post', writes: true, response: runningJob } as const;
 
 export const growRoutes: readonly AnyRoute[] = [
   route({
@@ -26,7 +26,6 @@ export const growRoutes: readonly AnyRoute[] = [
     ...job,
     path: '/api/fetch-titles',
     summary: 'Fetch the records of works that lack their titles; the answer is the job, whose report has `titles`',
-    example: '/api/fetch-titles',
     body: z.strictObject({ ids: z.array(paperParams.shape.id).min(1).max(maxTitles) }).meta({ id: 'WantedTitles' }),
     handle: async ({ body }, { engine, jobs }) => {
       const papers = (await engine.storedPapers(body.ids)).map(({ id }) => id);
@@ -37,7 +36,6 @@ export const growRoutes: readonly AnyRoute[] = [
     ...job,
     path: '/api/update',
     summary: 'Fetch what has newly cited the listed papers; the answer is the job, whose report has `newPapers`',
-    example: '/api/update',
     handle: async (_, { jobs, config }) =>
       jobs.start({ kind: 'update', zotero: offersZotero(config) }, 'Check for new citing papers'),
   }),
@@ -45,8 +43,6 @@ export const growRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/demo',
     summary: 'Whether the graph has the demo',
-    example: '/api/demo',
-    query: noQuery,
     response: z
       .strictObject({
         present: z.boolean().nullable().describe('Null on a server without the library'),
@@ -67,12 +63,10 @@ export const growRoutes: readonly AnyRoute[] = [
 ];
 
 function demoRoute(action: 'add' | 'remove', title: string): AnyRoute {
-  const path = `/api/demo/${action}`;
   return route({
     ...job,
-    path,
+    path: `/api/demo/${action}`,
     summary: `${title}; the answer is the job`,
-    example: path,
     handle: async (_, { jobs }) => jobs.start({ kind: 'demo', action }, title),
   });
 }

@@ -7,7 +7,7 @@ import { type AnyRoute, route } from '../http/route.ts';
 import { isEnded } from '../jobs/jobs.ts';
 import { startPosted } from '../jobs/resume.ts';
 import { jobPage, jobParams, maxEncodedList, newListBody, runningJob } from '../schemas/jobs.ts';
-import { listParams, noQuery } from '../schemas/parameters.ts';
+import { listParams } from '../schemas/parameters.ts';
 import { checkZoteroOffered } from './zotero.ts';
 
 export const jobRoutes: readonly AnyRoute[] = [
@@ -15,8 +15,6 @@ export const jobRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/jobs',
     summary: 'What was ingested, and how it went',
-    example: '/api/jobs',
-    query: noQuery,
     response: jobPage,
     handle: async (_, { library, jobs }) => ({
       items: (library?.jobs() ?? []).map(withDetail),
@@ -28,9 +26,7 @@ export const jobRoutes: readonly AnyRoute[] = [
     method: 'post',
     path: '/api/lists',
     summary: 'Ingest a list that is sent along: `{ "name", "text" }`, or `"url"` for the text; the answer is the job',
-    example: '/api/lists',
     writes: true,
-    query: noQuery,
     body: newListBody,
     longestBody: Math.ceil(maxEncodedList / 1e6) * 1e6,
     response: runningJob,
@@ -67,7 +63,6 @@ export const jobRoutes: readonly AnyRoute[] = [
     summary: 'One job with its progress',
     example: '/api/jobs/job-1',
     params: jobParams,
-    query: noQuery,
     response: runningJob,
     handle: async ({ params }, { jobs }) => jobs.get(params.job),
   }),
@@ -77,7 +72,6 @@ export const jobRoutes: readonly AnyRoute[] = [
     summary: 'What happens to a job, as server-sent events: `job`, `stage`, `lines`, `requests`, `note`',
     example: '/api/jobs/job-1/events',
     params: jobParams,
-    query: noQuery,
     files: ['text/event-stream'],
     handle: async ({ params }, { jobs }) => {
       // An unknown job is a 404, not a stream without events.
@@ -97,7 +91,6 @@ export const jobRoutes: readonly AnyRoute[] = [
     example: '/api/jobs/job-1/cancel',
     writes: true,
     params: jobParams,
-    query: noQuery,
     response: runningJob,
     handle: async ({ params }, { jobs }) => jobs.cancel(params.job),
   }),

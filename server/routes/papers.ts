@@ -1,9 +1,6 @@
-/** Papers: search, one of them, and one step from it. */
-import type { z } from 'zod';
 import { neighbourPage, paperDetails, paperPage } from '../../graph/answers/paper.ts';
-import type { NeighboursQuery } from '../../graph/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
-import { noQuery, pageQuery, paperParams, searchQuery } from '../schemas/parameters.ts';
+import { pageQuery, paperParams, searchQuery } from '../schemas/parameters.ts';
 import { noteOf } from './saved.ts';
 
 export const paperRoutes: readonly AnyRoute[] = [
@@ -18,28 +15,8 @@ export const paperRoutes: readonly AnyRoute[] = [
     handle: async ({ query }, { engine }) => ({ items: await engine.search(query.q, query.limit), next: null }),
   }),
   // Before `/api/papers/{id}`, whose id may contain slashes.
-  route({
-    method: 'get',
-    path: '/api/papers/{id}/references',
-    summary: 'The papers that it cites, one step toward older',
-    example: '/api/papers/10.1145%2F279227.279229/references?limit=10',
-    isKept: true,
-    params: paperParams,
-    query: pageQuery,
-    response: neighbourPage,
-    handle: ({ params, query }, { engine }) => engine.neighbours(params.id, 'references', paging(query)),
-  }),
-  route({
-    method: 'get',
-    path: '/api/papers/{id}/citations',
-    summary: 'The papers that cite it, one step toward newer',
-    example: '/api/papers/10.1145%2F279227.279229/citations?limit=10',
-    isKept: true,
-    params: paperParams,
-    query: pageQuery,
-    response: neighbourPage,
-    handle: ({ params, query }, { engine }) => engine.neighbours(params.id, 'citations', paging(query)),
-  }),
+  neighboursRoute('references', 'The papers that it cites, one step toward older'),
+  neighboursRoute('citations', 'The papers that cite it, one step toward newer'),
 ];
 
 export const paperRoute: AnyRoute = route({
@@ -48,7 +25,6 @@ export const paperRoute: AnyRoute = route({
   summary: 'One paper with its aliases and the lists that name it',
   example: '/api/papers/doi:10.1145%2F279227.279229',
   params: paperParams,
-  query: noQuery,
   response: paperDetails,
   handle: async ({ params }, { engine, library, isOwner }) => {
     const paper = await engine.paper(params.id);
@@ -57,6 +33,16 @@ export const paperRoute: AnyRoute = route({
   },
 });
 
-function paging({ cursor, ...query }: z.output<typeof pageQuery>): NeighboursQuery {
-  return cursor === undefined ? query : { ...query, cursor };
+function neighboursRoute(direction: 'references' | 'citations', summary: string): AnyRoute {
+  return route({
+    method: 'get',
+    path: `/api/papers/{id}/${direction}`,
+    summary,
+    example: `/api/papers/10.1145%2F279227.279229/${direction}?limit=10`,
+    isKept: true,
+    params: paperParams,
+    query: pageQuery,
+    response: neighbourPage,
+    handle: ({ params, query }, { engine }) => engine.neighbours(params.id, direction, query),
+  });
 }

@@ -2,10 +2,11 @@
 import { z } from 'zod';
 import { StemmaError } from '../../graph/index.ts';
 import { ingestedPdf } from '../../ingest/index.ts';
-import { type AnyRoute, FileReply, route } from '../http/route.ts';
+import { type AnyRoute, route } from '../http/route.ts';
 import { isExposed } from '../http/safety.ts';
+import { TextReply } from '../http/send-text.ts';
 import { runningJob } from '../schemas/jobs.ts';
-import { noQuery, paperParams } from '../schemas/parameters.ts';
+import { paperParams } from '../schemas/parameters.ts';
 
 const pdf = { path: '/api/papers/{id}/pdf', example: '/api/papers/10.1145%2F279227.279229/pdf', params: paperParams };
 
@@ -29,7 +30,7 @@ export const pdfRoutes: readonly AnyRoute[] = [
       }
       if (library === null) throw new StemmaError('not-found', 'PDFs are only on the machine that ingested them.');
       const { id } = await engine.paper(params.id);
-      return new FileReply(await ingestedPdf(library, config.home, id, query.cited), 'application/pdf', null);
+      return new TextReply(await ingestedPdf(library, config.home, id, query.cited), 'application/pdf', null);
     },
   }),
   route({
@@ -37,7 +38,6 @@ export const pdfRoutes: readonly AnyRoute[] = [
     method: 'post',
     summary: 'Fetch and read the PDF that a list links or a source names as open access; the answer is the job',
     writes: true,
-    query: noQuery,
     response: runningJob,
     handle: async ({ params }, { engine, jobs }) => {
       const { id, title } = await engine.paper(params.id);

@@ -6,7 +6,8 @@ import { questions } from '../../graph/catalog/questions.ts';
 import { entriesOf } from '../../graph/export/entries.ts';
 import { exportPlan, planFormatInfo, planFormats, plannedIds } from '../../graph/export/export-plan.ts';
 import type { LineageDirection } from '../../graph/index.ts';
-import { type AnyRoute, FileReply, type RouteContext, route } from '../http/route.ts';
+import { type AnyRoute, type RouteContext, route } from '../http/route.ts';
+import { TextReply } from '../http/send-text.ts';
 import { graphQuery, paperParams } from '../schemas/parameters.ts';
 
 function described(question: QuestionDefinition, parameters: Shape = question.parameters) {
@@ -65,7 +66,7 @@ const planRoute = route({
     if (format === 'json') return answer;
     const text = await exportPlan(answer, format, await entriesOf(engine, plannedIds(answer)), new Date());
     const { mediaType, extension } = planFormatInfo[format];
-    return new FileReply(text, mediaType, `reading-plan.${extension}`);
+    return new TextReply(text, mediaType, `reading-plan.${extension}`);
   },
 });
 

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type Engine, StemmaError } from '../../graph/index.ts';
 import { type AnyRoute, type RouteContext, route } from '../http/route.ts';
 import { changeReadPapers, type ReadPapers, readPapers, readPapersFile } from '../read-papers.ts';
-import { noQuery, paperParams } from '../schemas/parameters.ts';
+import { paperParams } from '../schemas/parameters.ts';
 
 const papersRead = z
   .strictObject({
@@ -16,13 +16,19 @@ const papersRead = z
   })
   .meta({ id: 'PapersRead' });
 
+const oneMark = {
+  path: '/api/read/{id}',
+  example: '/api/read/10.1145%2F279227.279229',
+  writes: true,
+  params: paperParams,
+  response: papersRead,
+};
+
 export const readRoutes: readonly AnyRoute[] = [
   route({
     method: 'get',
     path: '/api/read',
     summary: 'Which papers you have read',
-    example: '/api/read',
-    query: noQuery,
     response: papersRead,
     handle: async (_, { engine, config, library }) => {
       // The library's id outlasts a rename.
@@ -34,13 +40,8 @@ export const readRoutes: readonly AnyRoute[] = [
   }),
   route({
     method: 'put',
-    path: '/api/read/{id}',
+    ...oneMark,
     summary: 'Marks a paper as read today',
-    example: '/api/read/10.1145%2F279227.279229',
-    writes: true,
-    params: paperParams,
-    query: noQuery,
-    response: papersRead,
     handle: async ({ params }, context) => {
       const { id } = await context.engine.paper(params.id);
       return change(context, (papers) => {
@@ -50,13 +51,8 @@ export const readRoutes: readonly AnyRoute[] = [
   }),
   route({
     method: 'delete',
-    path: '/api/read/{id}',
+    ...oneMark,
     summary: 'Marks it as not read',
-    example: '/api/read/10.1145%2F279227.279229',
-    writes: true,
-    params: paperParams,
-    query: noQuery,
-    response: papersRead,
     handle: async ({ params }, context) => {
       const { id, aliases } = await context.engine.paper(params.id);
       return change(context, (papers) => {

@@ -14,7 +14,7 @@ import {
 } from '../../ingest/index.ts';
 import { type AnyRoute, type RouteContext, route } from '../http/route.ts';
 import { storesOf } from '../http/stores.ts';
-import { listParams, noQuery } from '../schemas/parameters.ts';
+import { listParams } from '../schemas/parameters.ts';
 import { decided, decisionBody, reviewPage, reviewQuery } from '../schemas/review.ts';
 
 type Body = z.output<typeof decisionBody>;
@@ -49,7 +49,6 @@ export const reviewRoutes: readonly AnyRoute[] = [
     example: '/api/lists/distributed-systems/decisions',
     writes: true,
     params: listParams,
-    query: noQuery,
     body: decisionBody,
     response: decided,
     handle: ({ params, body }, context) => deciding.add(() => decide(params.list, body, context)),

@@ -13,7 +13,7 @@ import { shorten } from '../../graph/model/shorten.ts';
 import { collectionId, type Library } from '../../ingest/index.ts';
 import { type AnyRoute, type RouteContext, route } from '../http/route.ts';
 import { storesOf } from '../http/stores.ts';
-import { noQuery, paperParams } from '../schemas/parameters.ts';
+import { paperParams } from '../schemas/parameters.ts';
 
 const name = z
   .string()
@@ -25,7 +25,6 @@ const oneCollection = {
   path: '/api/collections/{name}',
   example: '/api/collections/Thesis',
   params: z.strictObject({ name: name.describe("The collection's name or id") }),
-  query: noQuery,
 };
 const choicesOfPlan = {
   path: '/api/plan-choices',
@@ -39,8 +38,6 @@ export const savedRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/collections',
     summary: 'Your collections, with the ids of their papers',
-    example: '/api/collections',
-    query: noQuery,
     response: collectionPage,
     handle: (_, context) => allCollections(context),
   }),
@@ -98,9 +95,7 @@ export const savedRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/notes',
     summary: 'All your notes',
-    example: '/api/notes',
     isPrivate: true,
-    query: noQuery,
     response: notePage,
     handle: async (_, { engine, library }) => {
       const stored = [...(library?.saved.all('note').keys() ?? [])];
@@ -116,7 +111,6 @@ export const savedRoutes: readonly AnyRoute[] = [
     example: '/api/notes/10.1145%2F279227.279229',
     writes: true,
     params: paperParams,
-    query: noQuery,
     body: z.strictObject({ text: z.string().max(20_000) }).meta({ id: 'NoteText' }),
     response: note,
     handle: async ({ params, body }, context) => {

@@ -4,8 +4,8 @@ import { z } from 'zod';
 import { type ErrorCode, StemmaError } from '../../graph/index.ts';
 import { registrations } from '../../ingest/index.ts';
 import { Metrics } from '../http/metrics.ts';
-import { type AnyRoute, FileReply, route } from '../http/route.ts';
-import { noQuery } from '../schemas/parameters.ts';
+import { type AnyRoute, route } from '../http/route.ts';
+import { TextReply } from '../http/send-text.ts';
 import { health, stats } from '../schemas/service.ts';
 
 /** In milliseconds. Whoever watches a service asks often, and wants a short answer. */
@@ -16,8 +16,6 @@ export const serviceRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/stats',
     summary: 'How much there is and where it comes from',
-    example: '/api/stats',
-    query: noQuery,
     response: stats,
     handle: async (_, { engine }) => {
       const found = await engine.stats();
@@ -28,8 +26,6 @@ export const serviceRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/openapi.json',
     summary: 'This API, described in OpenAPI 3.1',
-    example: '/api/openapi.json',
-    query: noQuery,
     response: z.looseObject({ openapi: z.string() }).meta({ id: 'OpenApi' }),
     handle: async (_, { description }) => description(),
   }),
@@ -37,8 +33,6 @@ export const serviceRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/healthz',
     summary: 'Whether the store can be asked',
-    example: '/healthz',
-    query: noQuery,
     response: health,
     handle: async (_, { engine: { store } }) => {
       const version = await soon(
@@ -53,8 +47,6 @@ export const serviceRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/readyz',
     summary: 'Whether questions are answered at once: the graph is in memory',
-    example: '/readyz',
-    query: noQuery,
     response: health,
     handle: async (_, { engine }) => {
       await soon(engine.warmUp(), 'store-busy', 'The graph is being read into memory.');
@@ -65,10 +57,8 @@ export const serviceRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/metrics',
     summary: 'Requests, ingests, memory and CPU time, for Prometheus',
-    example: '/metrics',
-    query: noQuery,
     files: [Metrics.mediaType],
-    handle: async (_, { metrics }) => new FileReply(await metrics.text(), Metrics.mediaType, null),
+    handle: async (_, { metrics }) => new TextReply(await metrics.text(), Metrics.mediaType, null),
   }),
 ];
 

@@ -2,7 +2,7 @@
 import { whyMerged } from '../../ingest/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { storesOf } from '../http/stores.ts';
-import { noQuery, paperParams } from '../schemas/parameters.ts';
+import { paperParams } from '../schemas/parameters.ts';
 import { whyMerged as answer } from '../schemas/why-merged.ts';
 
 export const whyMergedRoute: AnyRoute = route({
@@ -12,7 +12,6 @@ export const whyMergedRoute: AnyRoute = route({
   example: '/api/papers/10.1145%2F279227.279229/why-merged',
   heavy: true,
   params: paperParams,
-  query: noQuery,
   response: answer,
   handle: async ({ params }, context) => whyMerged(storesOf(context), params.id),
 });

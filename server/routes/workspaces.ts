@@ -9,7 +9,7 @@ import {
   renameWorkspace,
 } from '../../app/workspaces.ts';
 import { type AnyRoute, type RouteContext, route } from '../http/route.ts';
-import { listParams, noQuery } from '../schemas/parameters.ts';
+import { listParams } from '../schemas/parameters.ts';
 import { listFit, workspace, workspaceBody, workspacePage, workspaceParams } from '../schemas/workspaces.ts';
 
 function described(name: string, { config, workspaces }: RouteContext) {
@@ -30,8 +30,6 @@ export const workspaceRoutes: readonly AnyRoute[] = [
     method: 'get',
     path: '/api/workspaces',
     summary: 'The workspaces of this home; each has all routes under `/w/NAME`',
-    example: '/api/workspaces',
-    query: noQuery,
     response: workspacePage,
     handle: async (_, context) => all(context),
   }),
@@ -39,9 +37,7 @@ export const workspaceRoutes: readonly AnyRoute[] = [
     method: 'post',
     path: '/api/workspaces',
     summary: 'Create an empty workspace: `{ "name" }`',
-    example: '/api/workspaces',
     writes: true,
-    query: noQuery,
     body: workspaceBody,
     response: workspace,
     handle: async ({ body }, context) => described(await createWorkspace(context.config, body.name), context),
@@ -53,7 +49,6 @@ export const workspaceRoutes: readonly AnyRoute[] = [
     example: '/api/workspaces/crispr/rename',
     writes: true,
     params: workspaceParams,
-    query: noQuery,
     body: workspaceBody,
     response: workspace,
     handle: async ({ params, body }, context) => {
@@ -68,7 +63,6 @@ export const workspaceRoutes: readonly AnyRoute[] = [
     example: '/api/workspaces/gene-editing',
     writes: true,
     params: workspaceParams,
-    query: noQuery,
     response: workspacePage,
     handle: async ({ params }, context) => {
       await context.workspaces.release(movableWorkspace(context.config, params.workspace));
@@ -82,7 +76,6 @@ export const workspaceRoutes: readonly AnyRoute[] = [
     summary: 'Whether a list has nothing to do with the other lists of its workspace',
     example: '/api/lists/distributed-systems/fit',
     params: listParams,
-    query: noQuery,
     response: listFit,
     handle: async ({ params }, { engine }) => ({ unrelated: await isUnrelated(engine.store, params.list) }),
   }),

@@ -1,4 +1,5 @@
 /** The Zotero on the server's machine. `POST /api/lists` reads it. */
+import PQueue from 'p-queue';
 import { z } from 'zod';
 import type { Config } from '../../app/config.ts';
 import { zoteroOf } from '../../app/online.ts';
@@ -7,9 +8,9 @@ import { StemmaError } from '../../graph/index.ts';
 import { addLacking, planSending } from '../../ingest/index.ts';
 import { type AnyRoute, route } from '../http/route.ts';
 import { isExposed } from '../http/safety.ts';
-import { graphBody, noQuery } from '../schemas/parameters.ts';
+import { graphBody } from '../schemas/parameters.ts';
 
-/** Those who reach the server from other machines must not read or fill its operator's library unasked. */
+/** A server that other machines can reach uses Zotero only if its operator allows it, since the library is private. */
 export function offersZotero(config: Config): boolean {
   return config.serveZotero || !isExposed(config);
 }
@@ -23,15 +24,13 @@ export function checkZoteroOffered(config: Config): void {
 }
 
 /** One sending at a time: two at once would both find a paper lacking. */
-let sending: Promise<unknown> = Promise.resolve();
+const sending = new PQueue({ concurrency: 1 });
 
 export const zoteroRoutes: readonly AnyRoute[] = [
   route({
     method: 'get',
     path: '/api/zotero',
     summary: 'Whether this server may use the Zotero on its machine; Zotero itself is not asked',
-    example: '/api/zotero',
-    query: noQuery,
     response: z.strictObject({ offered: z.boolean() }).meta({ id: 'Zotero' }),
     handle: async (_, { config }) => ({ offered: offersZotero(config) }),
   }),
@@ -55,12 +54,10 @@ export const zoteroRoutes: readonly AnyRoute[] = [
     handle: async ({ query, body }, { config, engine, signal }) => {
       checkZoteroOffered(config);
       const [zotero, papers] = [zoteroOf(config), await entriesOf(engine, [...new Set(body.ids)], signal)];
-      const sent = sending.then(async () => {
+      return sending.add(async () => {
         const plan = await planSending(zotero, papers);
         return { ...plan, lacking: plan.lacking.length, added: query.dry ? 0 : await addLacking(zotero, plan) };
       });
-      sending = sent.catch(() => {});
-      return sent;
     },
   }),
 ];

@@ -13,8 +13,6 @@ export const listParams = z.strictObject({ list: z.string().min(1).max(500).desc
 const listName = z.string().max(500).trim().min(1).describe("A list's id or title");
 export const compareListsQuery = z.strictObject({ of: listName, and: listName });
 
-export const noQuery = z.strictObject({});
-
 export const searchQuery = z.strictObject({
   q: z.string().max(1000).default('').describe('Words of a title, name, author, venue or year; or an identifier'),
   limit: wholeNumber(1, 100).default(20).describe('Papers at most'),
@@ -22,7 +20,7 @@ export const searchQuery = z.strictObject({
 
 export const pageQuery = z.strictObject({
   limit: wholeNumber(1, bounds.page).default(100).describe('Papers a page'),
-  cursor: z.string().max(4000).optional().describe('`next` of the page before'),
+  cursor: z.string().max(4000).exactOptional().describe('`next` of the page before'),
   order: z
     .enum(['id', 'strength'])
     .default('id')
