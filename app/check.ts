@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, isAbsolute, relative, resolve } from 'node:path';
 import { bundledBibliographies } from '../data/index.ts';
-import { checkListSize } from '../graph/model/input-limits.ts';
 import type { ReadingList } from '../graph/model/reading-list.ts';
 import {
   checkGiven,
@@ -56,7 +55,7 @@ export async function checkFile(
   await followIfThere(stores);
   const [checked, former] = stored
     ? [{ list: stored, report: await checkList(stores, { ...how, list: stored.id }) }]
-    : await checkGiven(stores, ...(await requestFor(stores, input, how, checking)));
+    : await checkInput(stores, input, how, checking);
   const { list, report } = checked!;
   const { open, accepted } = await splitAccepted(list, report.findings, home);
   const before = since === undefined ? undefined : (former ?? checked!);
@@ -67,10 +66,15 @@ export async function checkFile(
   return { list, file: { ...report, findings, accepted, ...patch, since: left } };
 }
 
-async function requestFor<T>(stores: Stores, input: string | TextInput, how: T, checking: Checking) {
-  const { online, home, kinds, allowPrivate = false, since, keep } = checking;
-  if (typeof input !== 'string') checkListSize(input.name, Buffer.byteLength(input.text));
-  const reading = { bibliographies: [], names: true, online, allowPrivate, asManuscript: true };
+/** Reads and checks a list that is not stored, and then its earlier version if one is given. */
+async function checkInput(
+  stores: Stores,
+  input: string | TextInput,
+  how: Parameters<typeof checkGiven>[2],
+  checking: Checking,
+) {
+  const { online, home, kinds, allowPrivate, since, keep } = checking;
+  const reading = { online, allowPrivate, asManuscript: true };
   const plan = await listsPlan(since === undefined ? [input] : [input, since], reading);
   const request = { ...(await plan.request()), home };
   if (keep === true) {
@@ -83,10 +87,10 @@ async function requestFor<T>(stores: Stores, input: string | TextInput, how: T, 
   // Only `missing` needs the references of the listed papers, and nothing needs their citing papers.
   const depth = kinds?.includes('missing') === false ? 0 : 1;
   const hooks = { signal: checking.signal, onEvent: withProgressOf(plan, request, checking.onEvent) };
-  return [{ ...request, depth, citations: 0 }, how, hooks] as const;
+  return checkGiven(stores, { ...request, depth, citations: 0 }, how, hooks);
 }
 
-/** A check as the library and assistants get it. */
+/** Returns the result in the form that the library and the MCP tool give. */
 export function toCheckResult(file: CheckedFile, online: Online): CheckResult {
   const notes = [
     ...(online.offline

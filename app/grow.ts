@@ -1,4 +1,4 @@
-/** Grows a stored graph from the networked sources: `expand`, `update` and topics, with the sources opened and closed. */
+/** Grows a stored graph from the networked sources. Each function opens and closes them. */
 import { type ExpandOptions, expandDirections, expandOptions, maxExpandCitations } from '../graph/answers/growth.ts';
 import { isStemmaError, StemmaError } from '../graph/index.ts';
 import {
@@ -18,8 +18,9 @@ import {
   withRequests,
 } from '../ingest/index.ts';
 import type { Config } from './config.ts';
-import { executePlan, listsPlan } from './ingest-plan.ts';
-import { describeOnline, type OnlineOptions, openOnline } from './online.ts';
+import { executePlan, type ListsOptions, listsPlan } from './ingest-plan.ts';
+import { describeOnline, type OnlineOptions, withOnline } from './online.ts';
+import type { TextInput } from './stemma.ts';
 
 export type GrowOptions = IngestOptions & Pick<OnlineOptions, 'sources' | 'refresh'>;
 
@@ -85,46 +86,30 @@ async function readAgain(
   { origin, title }: { readonly origin: string; readonly title: string },
   { sources, onEvent = () => {}, signal = new AbortController().signal }: GrowOptions,
 ): Promise<string> {
-  const online = openOnline(config, sources ? { sources } : {});
-  try {
-    const plan = await listsPlan([origin], { bibliographies: [], names: true, online }).catch((error: unknown) => {
+  return withOnline(config, { sources }, async (online) => {
+    const plan = await listsPlan([origin], { online }).catch((error: unknown) => {
       if (isStemmaError(error)) return error;
       throw error;
     });
     if (isStemmaError(plan)) return `The list "${title}" was not read again. ${plan.message} ${plan.hint ?? ''}`.trim();
     const report = await executePlan(stores, plan, { onEvent, signal, always: false, home: config.home });
-    const outcome = report === null ? 'has not changed' : 'was read again';
-    return [`The list "${title}" ${outcome}.`, ...(report === null ? [] : describeOnline(report.online, online))].join(
-      '\n',
-    );
-  } finally {
-    await online.open.close();
-  }
+    if (report === null) return `The list "${title}" has not changed.`;
+    return [`The list "${title}" was read again.`, ...describeOnline(report.online, online)].join('\n');
+  });
 }
 
-/**
- * Fetches a topic as `stemma ingest "topic: WORDS"` does.
- * @throws StemmaError `source-unavailable`, `not-found`, `ambiguous`
- */
-export async function ingestTopic(
+/** Ingests what `stemma ingest` takes, and texts, even if they were ingested before. */
+export function ingestInputs(
   config: Config,
   stores: Stores,
-  words: string,
-  hooks: Required<IngestOptions>,
+  inputs: readonly (string | TextInput)[],
+  options: Required<IngestOptions> & OnlineOptions & Pick<ListsOptions, 'bundledLookup'>,
 ): Promise<Noted<IngestReport>> {
-  const online = openOnline(config, {});
-  try {
-    const plan = await listsPlan([`topic: ${words}`], {
-      bibliographies: [],
-      names: true,
-      bundledLookup: false,
-      online,
-    });
-    const report = (await executePlan(stores, plan, { ...hooks, always: true, home: config.home }))!;
+  return withOnline(config, options, async (online) => {
+    const plan = await listsPlan(inputs, { online, bundledLookup: options.bundledLookup });
+    const report = (await executePlan(stores, plan, { ...options, always: true, home: config.home }))!;
     return { ...report, notes: describeOnline(report.online, online) };
-  } finally {
-    await online.open.close();
-  }
+  });
 }
 
 async function withSources<Report extends IngestReport>(
@@ -143,15 +128,12 @@ async function withSources<Report extends IngestReport>(
       hint: 'Run it without STEMMA_OFFLINE.',
     });
   }
-  const online = openOnline(config, { refresh, ...(names && { sources: names }) });
-  const { sources, close } = online.open;
-  try {
+  return withOnline(config, { refresh, sources: names }, async (online) => {
+    const { sources } = online.open;
     const hooks = { onEvent: withPace(withRequests(onEvent, sources, Date.now), Date.now), ...(signal && { signal }) };
     const report = await work({ sources, home: config.home, now: new Date() }, hooks);
     return { ...report, notes: describeOnline(report.online, online) };
-  } finally {
-    await close();
-  }
+  });
 }
 
 /** Whether a source failed, so that the report may lack papers. */

@@ -71,40 +71,38 @@ export async function bundledPlan(online: Online | null = null): Promise<IngestP
   };
 }
 
-/**
- * Lists that a person names; their lines are looked up in the bundled bibliographies and in further files.
- * @param options.format a word for the format of them all; told by content and name when absent
- * @param options.names false: short names and known links do not count, titles alone decide
- */
-export async function listsPlan(
-  lists: readonly (string | TextInput)[],
-  options: {
-    bibliographies: readonly string[];
-    names: boolean;
-    /** false: the bundled bibliographies are not consulted. */
-    bundledLookup?: boolean | undefined;
-    /** Also reads the PDFs of the listed papers; downloads are kept in `home`. */
-    pdfs?: { readonly home: string } | undefined;
-    /** A single PDF stands for its references, not for the paper. */
-    asManuscript?: boolean;
-    format?: string | undefined;
-    online?: Online | null;
-    /** Addresses inside this network, and unencrypted ones, are fetched too. */
-    allowPrivate?: boolean;
-    /** The file of a list that was sent to the server. */
-    posted?: string | undefined;
-  },
-): Promise<IngestPlan> {
+export interface ListsOptions {
+  /** The format of all lists; by default each one's content and name tell it. */
+  readonly format?: string | undefined;
+  /** Further files to look lines up in. */
+  readonly bibliographies?: readonly string[] | undefined;
+  /** false: short names and known links do not count, titles alone decide. */
+  readonly names?: boolean;
+  /** false: the bundled bibliographies are not consulted. */
+  readonly bundledLookup?: boolean | undefined;
+  /** Also reads the PDFs of the listed papers; downloads are kept in `home`. */
+  readonly pdfs?: { readonly home: string } | undefined;
+  /** A single PDF stands for its references, not for the paper. */
+  readonly asManuscript?: boolean;
+  readonly online?: Online | null;
+  /** Addresses inside this network, and unencrypted ones, are fetched too. */
+  readonly allowPrivate?: boolean | undefined;
+  /** The file of a list that was sent to the server. */
+  readonly posted?: string | undefined;
+}
+
+/** Lists that a person names; their lines are looked up in the bundled bibliographies and in further files. */
+export async function listsPlan(lists: readonly (string | TextInput)[], options: ListsOptions): Promise<IngestPlan> {
   const given = [
     ...(await readGivenLists(lists, options)),
     ...(options.posted === undefined ? [] : [await readPostedList(options.posted, options)]),
   ];
-  const files = [bundledBibliographies(), ...options.bibliographies]
+  const files = [bundledBibliographies(), ...(options.bibliographies ?? [])]
     .map((path, at) => ({ path, name: sourceName(path, at) }))
     .slice(options.bundledLookup === false ? 1 : 0);
   const bibliographies = await Promise.all(files.map(({ path }) => fileHash(path)));
-  const { online = null, posted } = options;
-  const further = [...bibliographies, String(options.names), ...(online?.inputs ?? [])];
+  const { online = null, names = true, posted } = options;
+  const further = [...bibliographies, String(names), ...(online?.inputs ?? [])];
   return {
     ...budgetOf(online),
     inputs: await Promise.all(
@@ -130,15 +128,12 @@ export async function listsPlan(
       // old edition would replace a newer one.
       ...(posted === undefined ? {} : { isWanted: () => existsSync(posted), isWatched: true }),
       collections: [],
-      ...askedOf(
-        online,
-        await Promise.all(files.map(({ path, name }) => openLocalFile(path, { name, names: options.names }))),
-      ),
+      ...askedOf(online, await Promise.all(files.map(({ path, name }) => openLocalFile(path, { name, names })))),
     }),
   };
 }
 
-function budgetOf(online: Online | null): Pick<IngestPlan, 'budgetLeft'> {
+export function budgetOf(online: Online | null): Pick<IngestPlan, 'budgetLeft'> {
   if (online === null) return {};
   const { budgets, clock } = online.open;
   return { budgetLeft: (source) => budgets.remaining(source, clock.now()) };
@@ -157,19 +152,13 @@ export function sourceName(file: string, at: number): string {
   return at === 0 ? 'bundled' : name === '' || name === 'bundled' ? `file-${at}` : name;
 }
 
-interface GivenOptions {
-  readonly asManuscript?: boolean;
-  readonly format?: string | undefined;
-  readonly online?: Online | null;
-  readonly allowPrivate?: boolean;
-}
-
 /** Each list once, however often it is named; papers named one by one are one list. */
-async function readGivenLists(names: readonly (string | TextInput)[], options: GivenOptions): Promise<ListText[]> {
+async function readGivenLists(names: readonly (string | TextInput)[], options: ListsOptions): Promise<ListText[]> {
   const given = new Map<string, ListText>();
   const keys: string[] = [];
   for (const name of names) {
     if (typeof name !== 'string') {
+      checkListSize(name.name, Buffer.byteLength(name.text));
       const list = await postedList(name);
       given.set(list.origin, list);
       continue;
@@ -208,7 +197,7 @@ function namedTitle(name: string): string | null {
   return isPath || text.split(' ').length < 3 ? null : text;
 }
 
-async function readGivenList(name: string, { format, online, allowPrivate }: GivenOptions): Promise<ListText> {
+async function readGivenList(name: string, { format, online, allowPrivate }: ListsOptions): Promise<ListText> {
   if (name === '-') return standardInputList(format);
   if (online && isZotero(name)) return zoteroList(name, online.zotero);
   if (isAddress(name)) {
@@ -236,7 +225,7 @@ export function fetchOptions(allowPrivate = false) {
 }
 
 /** A list that was sent to the server as text, or by its address. */
-async function readPostedList(path: string, options: GivenOptions): Promise<ListText> {
+async function readPostedList(path: string, options: ListsOptions): Promise<ListText> {
   const posted = await readPosted(path);
   if (isZotero(posted.text ?? '')) return readGivenList(posted.text!, options);
   const isList = posted.url !== undefined && !isPaperAddress(posted.url);

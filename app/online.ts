@@ -10,9 +10,9 @@ export interface OnlineOptions {
   readonly offline?: boolean;
   readonly refresh?: boolean;
   /** Names with commas or spaces between, several times. */
-  readonly sources?: readonly string[];
-  readonly depth?: string;
-  readonly citations?: string;
+  readonly sources?: readonly string[] | undefined;
+  readonly depth?: string | number | undefined;
+  readonly citations?: string | number | undefined;
   readonly limit?: string;
   readonly limitPerPaper?: string;
 }
@@ -45,8 +45,8 @@ export function openOnline(config: Config, options: OnlineOptions): Online {
       ? (config.citations ?? 'auto')
       : wholeNumber('--citations', options.citations, mostCitations);
   const limits = {
-    inAll: wholeNumber('--limit', options.limit ?? String(usualWorks), mostWorks),
-    perPaper: wholeNumber('--limit-per-paper', options.limitPerPaper ?? String(mostWorks), mostWorks),
+    inAll: wholeNumber('--limit', options.limit ?? usualWorks, mostWorks),
+    perPaper: wholeNumber('--limit-per-paper', options.limitPerPaper ?? mostWorks, mostWorks),
   };
   const chosen = options.sources ?? (config.askedSources.length > 0 ? config.askedSources : undefined);
   const names = chosen?.flatMap((text) => text.toLowerCase().split(/[\s,]+/)).filter((name) => name !== '');
@@ -63,6 +63,20 @@ export function openOnline(config: Config, options: OnlineOptions): Online {
     `${limits.inAll} ${limits.perPaper}`,
   ];
   return { open, depth, citations, limits, offline, inputs, zotero: zoteroOf(config, options.refresh) };
+}
+
+/** Opens the sources for the duration of `use`. */
+export async function withOnline<T>(
+  config: Config,
+  options: OnlineOptions,
+  use: (online: Online) => Promise<T>,
+): Promise<T> {
+  const online = openOnline(config, options);
+  try {
+    return await use(online);
+  } finally {
+    await online.open.close();
+  }
 }
 
 export function zoteroOf({ zoteroUrl, root }: Config, refresh = false): Zotero {
@@ -127,8 +141,8 @@ function keylessLimit(name: string, { missing, skipped = [] }: PartsMissing): st
   return own.some(({ detail }) => detail.includes('too busy for searches')) ? 'refuses searches under load' : undefined;
 }
 
-function wholeNumber(option: string, text: string, most: number): number {
-  const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
+function wholeNumber(option: string, text: string | number, most: number): number {
+  const value = /^\d+$/.test(String(text)) ? Number(text) : Number.NaN;
   if (value <= most) return value;
   throw new StemmaError('wrong-use', `${option} ${text}: expected a whole number from 0 to ${most}.`);
 }

@@ -7,14 +7,12 @@ import { questionNames, questions } from '../graph/catalog/questions.ts';
 import { parseExportFormat } from '../graph/export/export-formats.ts';
 import { exportSelection, type Selection } from '../graph/export/export-selection.ts';
 import { type Answered, answerOf, ask, askTyped, namedPaper, type QuestionOf, StemmaError } from '../graph/index.ts';
-import { checkListSize } from '../graph/model/input-limits.ts';
 import { findingKinds, type IngestEvent, type IngestReport, type Stores } from '../ingest/index.ts';
 import { checkFile, toCheckResult } from './check.ts';
 import { type Config, readConfig } from './config.ts';
-import { expandPapers, isIncomplete, type Noted } from './grow.ts';
+import { expandPapers, ingestInputs, isIncomplete, type Noted } from './grow.ts';
 import { holdEngine } from './held-engine.ts';
-import { executePlan, listsPlan } from './ingest-plan.ts';
-import { describeOnline, type Online, openOnline } from './online.ts';
+import { withOnline } from './online.ts';
 import { workspaceInUse } from './session.ts';
 import type {
   AmbiguousName,
@@ -23,7 +21,6 @@ import type {
   CheckOptions,
   CheckResult,
   ExportRequest,
-  IngestOptions,
   ProgressOptions,
   QuestionKind,
   Report,
@@ -49,12 +46,8 @@ export async function openStemma(options: StemmaOptions = {}): Promise<Stemma> {
   }: CallOptions & ProgressOptions): Hooks {
     const onEvent = (event: IngestEvent) => {
       if (event.type !== 'stage') return;
-      onProgress?.({
-        stage: event.stage,
-        done: event.done,
-        total: event.total,
-        secondsLeft: event.secondsLeft ?? null,
-      });
+      const { stage, done, total, secondsLeft = null } = event;
+      onProgress?.({ stage, done, total, secondsLeft });
     };
     return { signal, onEvent };
   }
@@ -76,10 +69,11 @@ export async function openStemma(options: StemmaOptions = {}): Promise<Stemma> {
     ingest: async (inputs, how = {}) => {
       const { stores } = await held.current();
       const given = checked(z.array(listInput).min(1), [inputs].flat());
-      return withOnline(config, how, async (online) => {
-        const report = await ingestInputs(config, stores, given, { online }, hooksOf(how));
-        return reportOf(stores, { ...report, notes: describeOnline(report.online, online) });
-      });
+      const { depth, citations, sources } = how;
+      return reportOf(
+        stores,
+        await ingestInputs(config, stores, given, { depth, citations, sources, ...hooksOf(how) }),
+      );
     },
     expand: async (papers, how = {}) => {
       const { stores, engine } = await held.current();
@@ -109,7 +103,7 @@ export async function openStemma(options: StemmaOptions = {}): Promise<Stemma> {
     export: async (request, { signal } = {}) =>
       exportSelection(
         (await held.current()).engine,
-        selectionOf(request),
+        { ...selectionOf(request), notIn: checked(name.optional(), request.notIn) },
         parseExportFormat(request.format ?? 'bibtex'),
         signal,
       ),
@@ -136,35 +130,6 @@ async function configFor({ home, workspace, store, offline }: StemmaOptions): Pr
 interface Hooks {
   readonly signal: AbortSignal;
   readonly onEvent: (event: IngestEvent) => void;
-}
-
-async function withOnline<T>(
-  config: Config,
-  { depth, citations, sources }: IngestOptions,
-  work: (online: Online) => Promise<T>,
-): Promise<T> {
-  const online = openOnline(config, {
-    ...(sources === undefined ? {} : { sources }),
-    ...(depth === undefined ? {} : { depth: String(depth) }),
-    ...(citations === undefined ? {} : { citations: String(citations) }),
-  });
-  try {
-    return await work(online);
-  } finally {
-    await online.open.close();
-  }
-}
-
-async function ingestInputs(
-  { home }: Config,
-  stores: Stores,
-  inputs: readonly (string | TextInput)[],
-  how: { readonly online: Online },
-  hooks: Hooks,
-): Promise<IngestReport> {
-  for (const input of inputs) if (typeof input !== 'string') checkListSize(input.name, Buffer.byteLength(input.text));
-  const plan = await listsPlan(inputs, { bibliographies: [], names: true, ...how });
-  return (await executePlan(stores, plan, { ...hooks, always: true, home }))!;
 }
 
 function check(

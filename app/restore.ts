@@ -6,7 +6,7 @@ import { isStemmaError, StemmaError } from '../graph/index.ts';
 import { extractFromBackup, followIfThere, libraryIdOf, type Restored, restoreLibrary } from '../ingest/index.ts';
 import { asFailure, type Manifest, manifestName, manifestOf, manifestSchema, withScratchFolder } from './backup.ts';
 import type { Config } from './config.ts';
-import { closeStores, openStores, warn } from './session.ts';
+import { warn, withStores } from './session.ts';
 import {
   createWorkspace,
   defaultWorkspace,
@@ -136,9 +136,8 @@ async function recreate(home: Config, name: string, storeFile: string): Promise<
   warn(`The workspace ${name} had its graph in Neo4j. To use that server again, rename ${saved} to store.json.`);
 }
 
-async function refill(config: Config, { formerId }: Restored): Promise<null> {
-  const stores = await openStores(config, { create: false });
-  try {
+function refill(config: Config, { formerId }: Restored): Promise<null> {
+  return withStores(config, { create: false }, async (stores) => {
     const { graph, library } = stores;
     // The graph of the replaced library may go too, since that library was kept. Change 0 has it filled anew.
     if ((await graph.origin())?.library === formerId)
@@ -146,9 +145,7 @@ async function refill(config: Config, { formerId }: Restored): Promise<null> {
     const { graphBehind } = await followIfThere(stores);
     if (graphBehind !== null) warn(`${graphBehind} ${later}`);
     return null;
-  } finally {
-    await closeStores(stores);
-  }
+  });
 }
 
 const later = 'The graph was not checked; the next command that reaches it brings it up to date.';

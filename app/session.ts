@@ -99,7 +99,10 @@ export async function openConfiguredStore(
     });
   }
   return openStore(config.store, {
-    ...{ user, password, create, replace },
+    user,
+    password,
+    create,
+    replace,
     ...(database === null ? {} : { database }),
     migrate: (graph) => migrateNeo4j(graph, config.library, warn),
   });
@@ -144,6 +147,20 @@ export async function closeStores({ library, graph }: Stores): Promise<void> {
   library.close();
 }
 
+/** Opens the stores for the duration of `use`. */
+export async function withStores<T>(
+  config: Config,
+  options: { create: boolean },
+  use: (stores: Stores) => Promise<T>,
+): Promise<T> {
+  const stores = await openStores(config, options);
+  try {
+    return await use(stores);
+  } finally {
+    await closeStores(stores);
+  }
+}
+
 /** What answers questions. A machine that only serves a Neo4j graph has no library. */
 export async function openForQuestions(config: Config): Promise<{ graph: GraphStore; library: Library | null }> {
   if (config.store !== null && !(await hasLibrary(config))) {
@@ -183,7 +200,7 @@ export function openConfiguredEngine(
   const engine = openEngine({
     ...options,
     systems: readBundledSystems(),
-    concepts: readBundledConcepts(),
+    concepts: readJsonLines<Concept>(bundledConcepts()),
     topicQuestions: JSON.parse(readFileSync(bundledQuestions(), 'utf8')) as TopicQuestions,
     store: graph,
     ...(library === null ? {} : { library: viewOf(library) }),
@@ -211,10 +228,6 @@ export function warn(message: string): void {
 
 export function readBundledSystems(): System[] {
   return readJsonLines(bundledSystems());
-}
-
-export function readBundledConcepts(): Concept[] {
-  return readJsonLines(bundledConcepts());
 }
 
 function readJsonLines<T>(path: string): T[] {

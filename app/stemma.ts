@@ -86,6 +86,8 @@ export type ExportRequest = (
 ) & {
   /** Default `bibtex`. */
   readonly format?: ExportFormat;
+  /** A reading list or collection whose papers are left out. */
+  readonly notIn?: string;
 };
 
 export interface CheckOptions extends CallOptions, ProgressOptions {

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { expandHome } from '../app/home-path.ts';
 import { packageVersion } from '../app/package-version.ts';
 import { printable } from '../app/printable.ts';
-import { exitCodeOf, exitCodes } from './run/exit-codes.ts';
+import { exitCodes } from './run/exit-codes.ts';
 
 async function main(): Promise<void> {
   checkNode();
@@ -37,7 +37,8 @@ async function report(error: unknown): Promise<never> {
     process.exit((error as Error & { exitCode: number }).exitCode === 0 ? exitCodes.done : exitCodes.wrongUse);
   }
   const { isStemmaError } = await import('../graph/model/errors.ts');
-  if (isStemmaError(error)) fail(error.message, error.hint, exitCodeOf(error.code));
+  if (isStemmaError(error))
+    fail(error.message, error.hint, error.code === 'wrong-use' ? exitCodes.wrongUse : exitCodes.failed);
   if (error instanceof Error && /^(?:EACCES|EPERM|EROFS|ENOSPC|EDQUOT):/.test(error.message)) {
     fail(
       error.message,

@@ -1,9 +1,9 @@
 /** `stemma ask`: answers a question in words, and says how it was understood. */
 
-import { printable } from '../../app/printable.ts';
 import { type Asked, answerOf, ask, listed } from '../../graph/index.ts';
 import { type AskingOptions, withEngine } from '../run/asking.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { print, printJson, tell } from '../run/output.ts';
 import { answerInWords, answerNotes } from '../text/answer-text.ts';
 import { shellWord } from '../text/completeness-note.ts';
 
@@ -11,15 +11,15 @@ export async function askCommand(words: readonly string[], options: AskingOption
   const asked = await withEngine(options, (engine) =>
     ask(engine, words.join(' '), { thisYear: new Date().getFullYear() }),
   );
-  if (options.json !== true) return print(asked, words.join(' '));
-  process.stdout.write(`${JSON.stringify(asked)}\n`);
+  if (options.json !== true) return printInWords(asked, words.join(' '));
+  printJson(asked);
   if (!('answer' in asked)) process.exitCode = exitCodes.failed;
 }
 
-function print(asked: Asked, typed: string): void {
+function printInWords(asked: Asked, typed: string): void {
   const answered = answerOf(asked);
   const text = answerInWords(answered);
-  process.stdout.write(printable(`${answered.said}\n\n${text === '' ? 'Nothing in this graph.' : text}\n`));
+  print(`${answered.said}\n\n${text === '' ? 'Nothing in this graph.' : text}`);
   const also = answered.also === undefined ? [] : [`It may also mean:${listed(answered.also)}`];
   const next = answered.next === undefined ? [] : [`You also asked:${listed(answered.next)}`];
   const command =
@@ -27,5 +27,5 @@ function print(asked: Asked, typed: string): void {
   const notes = [answerNotes(answered.answer, answered.question), ...also, ...next, command].filter(
     (note) => note !== null,
   );
-  if (notes.length > 0) process.stderr.write(printable(`\n${notes.join('\n')}\n`));
+  if (notes.length > 0) tell('', ...notes);
 }

@@ -1,17 +1,16 @@
 /** `stemma backup` and `stemma restore`: everything that the user made in one file, and back. */
 import { backUpHome, type Manifest } from '../../app/backup.ts';
-import { printable } from '../../app/printable.ts';
 import { type RestoredWorkspace, restoreHome } from '../../app/restore.ts';
 import { configureHome, type Overrides, warn } from '../../app/session.ts';
 import { defaultWorkspace } from '../../app/workspaces.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import type { LibraryCounts } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { print } from '../run/output.ts';
 
 export async function backupCommand(file: string, overrides: Overrides): Promise<void> {
   const { saved, missing } = await backUpHome(configureHome(overrides), file);
-  for (const [workspace, counts] of saved)
-    process.stdout.write(printable(`Saved ${contentsOf(counts)}${ofWorkspace(workspace)} in ${file}.\n`));
+  for (const [workspace, counts] of saved) print(`Saved ${contentsOf(counts)}${ofWorkspace(workspace)} in ${file}.`);
   reportMissing(missing, 'saved');
 }
 
@@ -21,7 +20,7 @@ export async function restoreCommand(
 ): Promise<void> {
   const home = configureHome(overrides);
   const onRestored = (restored: RestoredWorkspace) => {
-    process.stdout.write(printable(describeRestored(restored, file, overrides)));
+    print(describeRestored(restored, file, overrides));
     if (restored.graphProblem === null) return;
     warn(`The graph was not restored. ${restored.graphProblem}`);
     process.exitCode = exitCodes.partsMissing;
@@ -53,7 +52,7 @@ function describeRestored(
         : `The read marks from before are kept in the backup ${formerFile}.`,
     );
   }
-  return `${lines.join('\n')}\n`;
+  return lines.join('\n');
 }
 
 function ofWorkspace(name: string): string {

@@ -1,14 +1,15 @@
 /** `stemma check`: what is wrong with a reading list, for people, for CI, and as a patch. */
 import { checkFile } from '../../app/check.ts';
 import { type CheckedFile, coverageOf } from '../../app/checked-file.ts';
-import { describeOnline, type OnlineOptions, openOnline } from '../../app/online.ts';
+import { describeOnline, type OnlineOptions, withOnline } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { configure, type Overrides, withStores } from '../../app/session.ts';
 import { StemmaError } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
-import { acceptFindings, type FindingKind, findingKinds, writeWhole } from '../../ingest/index.ts';
+import { acceptFindings, type FindingKind, findingKinds } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { withProgress } from '../run/ingesting.ts';
+import { print, tell, writeOutput } from '../run/output.ts';
 import { checkAsMarkdown } from '../text/check-markdown.ts';
 import { checkAsSarif } from '../text/check-sarif.ts';
 import { checkInWords, uncheckedInWords } from '../text/check-text.ts';
@@ -39,28 +40,21 @@ export async function checkCommand(name: string, options: CheckCommandOptions): 
     throw new StemmaError('wrong-use', `--format ${options.format}: expected ${Object.keys(writers).join(', ')}.`);
   }
   const config = configure(options);
-  const online = openOnline(config, options);
-  const stores = await openStores(config, { create: true });
-  try {
+  await withOnline(config, options, async (online) => {
     const how = { ...options, online, home: config.home, kinds };
-    const { list, file } = await withProgress(false, (hooks) => checkFile(stores, name, { ...how, ...hooks }));
+    const { list, file } = await withStores(config, { create: true }, (stores) =>
+      withProgress(false, (hooks) => checkFile(stores, name, { ...how, ...hooks })),
+    );
     if (options.accept === true) {
       const today = new Date().toISOString().slice(0, 10);
       const path = await acceptFindings(list, file.findings, { home: config.home, today });
-      process.stdout.write(printable(`${counted(file.findings.length, 'finding')} accepted in ${path}.\n`));
-      return;
+      return print(`${counted(file.findings.length, 'finding')} accepted in ${path}.`);
     }
-    const told = [...describeOnline(file.online, online), ...uncheckedInWords(file)];
-    process.stderr.write(printable(told.map((line) => `${line}\n`).join('')));
-    if (options.patch === true) process.stderr.write(printable(checkInWords(file)));
-    const text = options.patch === true ? file.patch : write(file);
-    if (options.output === undefined) process.stdout.write(text);
-    else await writeWhole(options.output, text);
+    tell(...describeOnline(file.online, online), ...uncheckedInWords(file));
+    if (options.patch === true) tell(checkInWords(file).trimEnd());
+    await writeOutput(options.patch === true ? file.patch : write(file), options.output);
     process.exitCode = exitCodeOf(file);
-  } finally {
-    await online.open.close();
-    await closeStores(stores);
-  }
+  });
 }
 
 function exitCodeOf(file: CheckedFile): number {

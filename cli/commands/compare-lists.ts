@@ -1,35 +1,33 @@
 /** `stemma lists compare`: two reading lists beside each other; a file need not be in the library. */
 
-import { access } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
 import { configure, libraryIfThere } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import { type ComparedLists, describePaper, type Engine, type GivenList, type Paper } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import { type FoundPaper, openLocalFile, readListFile, resolveLines, withPdfsRead } from '../../ingest/index.ts';
-import { type AskingOptions, printAnswer } from '../run/asking.ts';
+import { type AskingOptions, withEngine } from '../run/asking.ts';
+import { printResult, tell } from '../run/output.ts';
+import { completenessNote } from '../text/completeness-note.ts';
 
 const mostShown = 30;
 
 export async function compareListsCommand(names: readonly [string, string], options: AskingOptions): Promise<void> {
-  await printAnswer(
-    options,
-    async (engine) => {
-      const [first, second] = [await listNamed(engine, names[0], options), await listNamed(engine, names[1], options)];
-      return engine.compareLists({ lists: [first, second] });
-    },
-    comparedInWords,
+  const answer = await withEngine(options, async (engine) =>
+    engine.compareLists({
+      lists: [await listNamed(engine, names[0], options), await listNamed(engine, names[1], options)],
+    }),
   );
+  printResult(options, answer, comparedInWords(answer));
+  const note = options.json === true ? null : completenessNote(answer);
+  if (note !== null) tell('', note);
 }
 
 /** The list of that id or title, else the file, whose papers are looked up in the library and the bundled collection. */
 async function listNamed(engine: Engine, name: string, options: AskingOptions): Promise<string | GivenList> {
   const lists = await engine.lists();
   const isKnown = lists.some(({ id, title }) => id === name || title.toLowerCase() === name.toLowerCase());
-  const isFile = await access(name).then(
-    () => true,
-    () => false,
-  );
-  if (isKnown || !isFile) return name;
+  if (isKnown || !existsSync(name)) return name;
   const { text, name: title, format } = await withPdfsRead(await readListFile(name));
   const library = libraryIfThere(configure(options));
   try {

@@ -1,10 +1,10 @@
 /** `stemma doctor`: says what is wrong with what Stemma keeps, and mends what it can. */
 
 import { examineHome, type WorkspaceFinding } from '../../app/doctor.ts';
-import { printable } from '../../app/printable.ts';
 import { configureHome, type Overrides } from '../../app/session.ts';
 import { listWorkspaces } from '../../app/workspaces.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { printResult } from '../run/output.ts';
 
 export interface DoctorOptions extends Overrides {
   readonly mend?: boolean;
@@ -15,7 +15,7 @@ export async function doctorCommand({ mend = false, json = false, ...overrides }
   const home = configureHome(overrides);
   const findings = await examineHome(home, { mend, store: overrides.store });
   const isNamed = listWorkspaces(home).length > 1;
-  process.stdout.write(json ? `${JSON.stringify({ findings })}\n` : printable(inWords(findings, isNamed)));
+  printResult({ json }, { findings }, inWords(findings, isNamed));
   if (findings.some(({ state }) => state === 'open')) process.exitCode = exitCodes.partsMissing;
 }
 
@@ -27,5 +27,5 @@ function inWords(findings: readonly WorkspaceFinding[], isNamed: boolean): strin
     ...(advice === null ? [] : [`${' '.repeat(8)}${advice}`]),
   ]);
   const isSound = findings.every(({ state }) => state !== 'open');
-  return `${[...lines, isSound ? 'Nothing is wrong.' : 'Something is wrong, see above.'].join('\n')}\n`;
+  return [...lines, isSound ? 'Nothing is wrong.' : 'Something is wrong, see above.'].join('\n');
 }

@@ -1,16 +1,15 @@
 /** `stemma export`: papers for reference managers, spreadsheets and graph tools, on standard output or into a file. */
 
 import { setFlagsFromString } from 'node:v8';
-import { printable } from '../../app/printable.ts';
 import { configure, type Overrides } from '../../app/session.ts';
 import { bibtexWarnings, transliterated } from '../../graph/export/bibtex-report.ts';
 import { parseExportFormat } from '../../graph/export/export-formats.ts';
 import { exportPapers } from '../../graph/export/export-papers.ts';
 import { exportSelection, type Selection, selectedEntries } from '../../graph/export/export-selection.ts';
 import { formatAskedFor, isStemmaError, StemmaError } from '../../graph/index.ts';
-import { writeWhole } from '../../ingest/index.ts';
 import { appendBibtex } from '../run/append-bibtex.ts';
 import { withEngine } from '../run/asking.ts';
+import { tell, writeOutput } from '../run/output.ts';
 import { shellWord } from '../text/completeness-note.ts';
 
 export interface ExportCommandOptions extends Overrides {
@@ -27,7 +26,7 @@ export interface ExportCommandOptions extends Overrides {
 }
 
 export async function exportCommand(options: ExportCommandOptions): Promise<void> {
-  // "--ask '… as RIS'" takes the place of the default format.
+  // A format that the question names ("… as RIS") replaces the default one.
   const asked = options.format === 'bibtex' ? formatAskedFor(options.ask?.join(' ') ?? '') : undefined;
   const format = options.format === 'html' ? null : wordOf(() => parseExportFormat(asked ?? options.format));
   const selection = { ...selectionOf(options), notIn: options.notIn };
@@ -56,26 +55,21 @@ export async function exportCommand(options: ExportCommandOptions): Promise<void
     }
     if (format === null) {
       const { exportPage } = await import('../run/export-page.ts');
-      return write(await exportPage(engine, selection, new Date(), warn), output);
+      return writeOutput(await exportPage(engine, selection, new Date(), warn), output);
     }
     if (append === undefined) {
       const text = await exportSelection(engine, selection, format, undefined, warn);
-      return write(isBibtex ? checked(text) : text, output);
+      return writeOutput(isBibtex ? checked(text) : text, output);
     }
     const papers = (await selectedEntries(engine, selection, { warn })).map(({ paper }) => paper);
     messages.unshift(...(await appendBibtex(engine, append, papers, (added) => checked(exportPapers(added, format)))));
   });
-  for (const message of messages) process.stderr.write(printable(`${message}\n`));
+  for (const message of messages) tell(message);
 }
 
 function fetchCommand({ ids, ask }: ExportCommandOptions): string {
   const words = ids ? ['--ids', ...ids] : ask ? ['--ask', ask.join(' ')] : [];
   return ['stemma fetch-titles', ...words.map(shellWord)].join(' ');
-}
-
-async function write(text: string, file: string | undefined): Promise<void> {
-  if (file === undefined) process.stdout.write(text);
-  else await writeWhole(file, text);
 }
 
 /** An unknown format is wrong use of the command. */

@@ -9,8 +9,7 @@ import {
   updatePapers,
 } from '../../app/grow.ts';
 import { bundledPlan, executePlan, fetchOptions } from '../../app/ingest-plan.ts';
-import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { configure, type Overrides, withStores } from '../../app/session.ts';
 import { selectedPapers } from '../../graph/export/export-selection.ts';
 import { namedPaper } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
@@ -25,6 +24,7 @@ import {
 import { withEngine } from '../run/asking.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { withProgress } from '../run/ingesting.ts';
+import { printResult, tell } from '../run/output.ts';
 import { describeExpansion, describeTitles, describeUpdate } from '../text/growth-text.ts';
 import { describeReport } from '../text/report.ts';
 
@@ -52,7 +52,7 @@ async function readPdfs(ids: readonly string[], options: Options): Promise<void>
   const report = await run(options, ({ home, offline }, stores, hooks) =>
     fetchPaperPdfs(stores, ids, { home, offline, ...fetchOptions(), ...hooks }),
   );
-  print(options, report, describeReport(report).trimEnd());
+  printResult(options, report, describeReport(report).trimEnd());
   if (report.fetchedPdfs?.failed.length !== 0) process.exitCode = exitCodes.partsMissing;
 }
 
@@ -78,7 +78,7 @@ export async function addDemoCommand(options: Options): Promise<void> {
   const report = await run({ ...options, create: true }, async ({ home }, stores, hooks) =>
     executePlan(stores, await bundledPlan(), { ...hooks, home, always: true }),
   );
-  print(options, report, describeReport(report!).trimEnd());
+  printResult(options, report, describeReport(report!).trimEnd());
 }
 
 export async function removeDemoCommand(options: Options): Promise<void> {
@@ -87,7 +87,7 @@ export async function removeDemoCommand(options: Options): Promise<void> {
     ...(await removeDemo(stores, hooks)),
   }));
   const done = report.removed ? 'Removed the demo' : 'The demo is not in this graph';
-  print(options, report, `${done}. The graph has ${counted(report.papers, 'paper')}. To add it: stemma demo add`);
+  printResult(options, report, `${done}. The graph has ${counted(report.papers, 'paper')}. To add it: stemma demo add`);
 }
 
 async function run<T>(
@@ -95,20 +95,13 @@ async function run<T>(
   work: (config: Config, stores: Stores, hooks: Required<IngestOptions>) => Promise<T>,
 ): Promise<T> {
   const config = configure(options);
-  const stores = await openStores(config, { create: options.create === true });
-  try {
-    return await withProgress(options.json === true, (hooks) => work(config, stores, hooks));
-  } finally {
-    await closeStores(stores);
-  }
+  return withStores(config, { create: options.create === true }, (stores) =>
+    withProgress(options.json === true, (hooks) => work(config, stores, hooks)),
+  );
 }
 
 function printGrowth(options: Options, report: Noted<IngestReport>, text: string): void {
-  print(options, report, text);
-  if (options.json !== true) process.stderr.write(printable(report.notes.map((note) => `${note}\n`).join('')));
+  printResult(options, report, text);
+  if (options.json !== true) tell(...report.notes);
   if (isIncomplete(report)) process.exitCode = exitCodes.partsMissing;
-}
-
-function print({ json }: Options, report: unknown, text: string): void {
-  process.stdout.write(`${json === true ? JSON.stringify(report) : printable(text)}\n`);
 }

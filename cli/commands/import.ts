@@ -1,7 +1,6 @@
 /** `stemma import`: a ready citation graph, or a slice of the OpenAlex snapshot, into the store. */
 import { basename, extname } from 'node:path';
-import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { configure, type Overrides, withStores } from '../../app/session.ts';
 import { fold, StemmaError } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import { printNumber } from '../../graph/model/print-number.ts';
@@ -12,6 +11,7 @@ import {
   importSnapshot,
   type Stores,
 } from '../../ingest/index.ts';
+import { printResult, tell } from '../run/output.ts';
 
 export interface ImportCommandOptions extends Overrides {
   readonly name?: string;
@@ -34,28 +34,20 @@ export async function importCommand(files: readonly string[], options: ImportCom
     options.openalex === true
       ? 'openalex'
       : (options.name ?? fold(basename(first!, extname(first!))).replaceAll(' ', '-'));
-  const stores = await openStores(configure(options), { create: true });
-  try {
-    const report = await importWith(stores, files, name, options);
-    if (process.stderr.isTTY) process.stderr.write('\n');
-    if (options.json === true) {
-      process.stdout.write(`${JSON.stringify(report)}\n`);
-      return;
-    }
-    const { papers, stubs, citations, loops, repeats, repeatedPapers, outside, untitled = 0 } = report;
-    const size = `${counted(papers, 'paper')} (${printNumber(stubs)} only named by citations), ${counted(citations, 'citation')}`;
-    const again =
-      repeatedPapers === 0
-        ? ''
-        : ` ${counted(repeatedPapers, 'row')} repeated a paper; the ${options.openalex === true ? 'newest' : 'first'} one counts.`;
-    const left = outside === undefined ? '' : ` ${counted(outside, 'citation')} lead to works that are not wanted.`;
-    const unnamed = untitled === 0 ? '' : ` Left out ${counted(untitled, 'work')} without a title.`;
-    process.stdout.write(
-      `${name}: ${size}; ${counted(loops, 'loop')} and ${counted(repeats, 'repeat')} set aside.${again}${left}${unnamed}\n`,
-    );
-  } finally {
-    await closeStores(stores);
-  }
+  const report = await withStores(configure(options), { create: true }, (stores) =>
+    importWith(stores, files, name, options),
+  );
+  if (process.stderr.isTTY) tell('');
+  const { papers, stubs, citations, loops, repeats, repeatedPapers, outside, untitled = 0 } = report;
+  const size = `${counted(papers, 'paper')} (${printNumber(stubs)} only named by citations), ${counted(citations, 'citation')}`;
+  const again =
+    repeatedPapers === 0
+      ? ''
+      : ` ${counted(repeatedPapers, 'row')} repeated a paper; the ${options.openalex === true ? 'newest' : 'first'} one counts.`;
+  const left = outside === undefined ? '' : ` ${counted(outside, 'citation')} lead to works that are not wanted.`;
+  const unnamed = untitled === 0 ? '' : ` Left out ${counted(untitled, 'work')} without a title.`;
+  const setAside = `${counted(loops, 'loop')} and ${counted(repeats, 'repeat')} set aside`;
+  printResult(options, report, `${name}: ${size}; ${setAside}.${again}${left}${unnamed}`);
 }
 
 function importWith(
@@ -82,8 +74,8 @@ function importWith(
   }
   let warnings = 0;
   const onWarning = (warning: string) => {
-    if (++warnings <= maxWarnings) process.stderr.write(`${printable(warning)}\n`);
-    if (warnings === maxWarnings + 1) process.stderr.write('Further warnings are not shown.\n');
+    if (++warnings <= maxWarnings) tell(warning);
+    if (warnings === maxWarnings + 1) tell('Further warnings are not shown.');
   };
   return importGraph(stores, files, { name, onWarning, reversed: reversed === true, ...progress });
 }

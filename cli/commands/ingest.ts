@@ -1,14 +1,14 @@
 /** `stemma ingest`: reading lists into the graph. */
 
 import { bundledPlan, type IngestPlan, listsPlan } from '../../app/ingest-plan.ts';
-import { describeOnline, type Online, type OnlineOptions, openOnline } from '../../app/online.ts';
-import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { describeOnline, type Online, type OnlineOptions, withOnline } from '../../app/online.ts';
+import { configure, type Overrides, withStores } from '../../app/session.ts';
 import { isUnrelated } from '../../app/unrelated-list.ts';
 import { type GraphStore, StemmaError } from '../../graph/index.ts';
-import { isZotero, planRequest } from '../../ingest/index.ts';
+import { isZotero, planRequest, type Stores } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runPlan } from '../run/ingesting.ts';
+import { type JsonOption, printJson, printResult, tell } from '../run/output.ts';
 import { describePlan } from '../text/plan-text.ts';
 import { describeReport } from '../text/report.ts';
 
@@ -39,58 +39,46 @@ export async function ingestCommand(lists: readonly string[], options: IngestCom
     throw new StemmaError('wrong-use', `--${option} goes with lists; --bundled has none of its own.`);
   }
   const config = configure(options);
-  const online = openOnline(config, options);
-  const plans = [
-    ...(options.bundled === true ? [await bundledPlan(online)] : []),
-    ...(!hasLists
-      ? []
-      : [
-          await listsPlan(lists, {
-            bibliographies: options.bibliography ?? [],
-            names: options.names,
-            pdfs: options.pdfs === true ? config : undefined,
-            bundledLookup: options.bundledLookup,
-            format: options.format,
-            online,
-            allowPrivate: options.allowPrivate === true,
-            posted: options.posted,
-          }),
-        ]),
-  ];
-  if (options.plan === true) return await tellPlans(plans, online, options.json === true);
-  const stores = await openStores(config, { create: true });
-  try {
-    for (const plan of plans) {
-      const always = (options.refresh ?? options.pdfs) === true || !plan.inputs.every(({ name }) => isZotero(name));
-      const report = await runPlan(stores, plan, { json: options.json === true, always, home: config.home });
-      if (report === null) {
-        const lists = stores.library.lists
-          .heads()
-          .filter(({ origin }) => plan.inputs.some(({ name }) => name === origin));
-        const asJson = JSON.stringify({ unchanged: true, lists: lists.map(({ id, title }) => ({ id, title })) });
-        process.stdout.write(`${options.json === true ? asJson : 'Nothing has changed in Zotero.'}\n`);
-        continue;
-      }
-      const told = describeOnline(report.online, online).map((line) => `${line}\n`);
-      if (options.json !== true) process.stderr.write(printable(told.join('')));
-      const asJson = () => `${JSON.stringify({ ...report, counts: stores.library.works.evidenceCounts() })}\n`;
-      process.stdout.write(options.json === true ? asJson() : describeReport(report));
-      if (options.json !== true && options.bundled !== true) await offerWorkspace(stores.graph, report.lists);
-      if (report.online.missing.length > 0 || report.pdfsToRetry !== undefined)
-        process.exitCode = exitCodes.partsMissing;
-    }
-  } finally {
-    await online.open.close();
-    await closeStores(stores);
+  await withOnline(config, options, async (online) => {
+    const plans = options.bundled === true ? [await bundledPlan(online)] : [];
+    const pdfs = options.pdfs === true ? config : undefined;
+    if (hasLists)
+      plans.push(await listsPlan(lists, { ...options, bibliographies: options.bibliography, pdfs, online }));
+    if (options.plan === true) return tellPlans(plans, online, options);
+    await withStores(config, { create: true }, async (stores) => {
+      for (const plan of plans) await ingestPlan(stores, plan, online, config.home, options);
+    });
+  });
+}
+
+async function ingestPlan(
+  stores: Stores,
+  plan: IngestPlan,
+  online: Online,
+  home: string,
+  options: IngestCommandOptions,
+): Promise<void> {
+  const { json = false } = options;
+  const always = (options.refresh ?? options.pdfs) === true || !plan.inputs.every(({ name }) => isZotero(name));
+  const report = await runPlan(stores, plan, { json, always, home });
+  if (report === null) {
+    const heads = stores.library.lists.heads().filter(({ origin }) => plan.inputs.some(({ name }) => name === origin));
+    const lists = heads.map(({ id, title }) => ({ id, title }));
+    return printResult(options, { unchanged: true, lists }, 'Nothing has changed in Zotero.');
   }
+  if (report.online.missing.length > 0 || report.pdfsToRetry !== undefined) process.exitCode = exitCodes.partsMissing;
+  if (json) return printJson({ ...report, counts: stores.library.works.evidenceCounts() });
+  tell(...describeOnline(report.online, online));
+  process.stdout.write(describeReport(report));
+  if (options.bundled !== true) await offerWorkspace(stores.graph, report.lists);
 }
 
 async function offerWorkspace(graph: GraphStore, lists: readonly { readonly id: string }[]): Promise<void> {
   // Lists that are given together are meant to be together. A graph that cannot be reached is reported elsewhere.
   if (lists.length !== 1 || !(await isUnrelated(graph, lists[0]!.id).catch(() => false))) return;
-  process.stderr.write(
-    printable(`These papers share almost no references with your other lists. To keep them apart:
-  stemma workspaces create NAME, the same ingest with --workspace NAME, then stemma lists remove ${lists[0]!.id} --prune\n`),
+  tell(
+    'These papers share almost no references with your other lists. To keep them apart:',
+    `  stemma workspaces create NAME, the same ingest with --workspace NAME, then stemma lists remove ${lists[0]!.id} --prune`,
   );
 }
 
@@ -105,13 +93,9 @@ function listHint({ sources, bibliography }: IngestCommandOptions): string {
 }
 
 /** Nothing is asked and nothing stored. */
-async function tellPlans(plans: readonly IngestPlan[], { open }: Online, json: boolean): Promise<void> {
-  try {
-    for (const plan of plans) {
-      const online = await planRequest(await plan.request());
-      process.stdout.write(json ? `${JSON.stringify(online)}\n` : describePlan(online, open.budgets, open.clock.now()));
-    }
-  } finally {
-    await open.close();
+async function tellPlans(plans: readonly IngestPlan[], { open }: Online, options: JsonOption): Promise<void> {
+  for (const plan of plans) {
+    const requests = await planRequest(await plan.request());
+    printResult(options, requests, describePlan(requests, open.budgets, open.clock.now()).trimEnd());
   }
 }

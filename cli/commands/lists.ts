@@ -1,11 +1,9 @@
-/** `stemma lists`: shows, renames and removes the reading lists of the graph. */
-
-import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openStores } from '../../app/session.ts';
+import { configure, type Overrides, withStores } from '../../app/session.ts';
 import { type ListSummary, StemmaError, summarizeList } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import { foundInWords } from '../../graph/model/reading-list.ts';
-import { followIfThere, ingest, type Library, prune, type Stores } from '../../ingest/index.ts';
+import { followIfThere, ingest, type Library, prune } from '../../ingest/index.ts';
+import { printResult, tell } from '../run/output.ts';
 
 export interface ListsCommandOptions extends Overrides {
   readonly prune?: boolean;
@@ -13,7 +11,7 @@ export interface ListsCommandOptions extends Overrides {
 }
 
 export async function listsCommand(options: ListsCommandOptions): Promise<void> {
-  await withStores(options, async ({ library }) => {
+  await withStores(configure(options), { create: false }, async ({ library }) => {
     const lists = library.lists
       .all()
       .map((list) => ({ ...summarizeList(list, library.lists.entries(list.id)), origin: list.origin }));
@@ -21,22 +19,21 @@ export async function listsCommand(options: ListsCommandOptions): Promise<void> 
       const entries = papers.map(() => ({ status: 'matched' as const }));
       lists.push({ ...summarizeList({ id, title: name, url: null }, entries), origin: 'a collection of saved papers' });
     }
-    if (options.json === true) process.stdout.write(lists.map((list) => `${JSON.stringify(list)}\n`).join(''));
-    else if (lists.length === 0)
-      process.stderr.write(printable('The graph has no lists. Add one with: stemma ingest README.md\n'));
-    else process.stdout.write(printable(lists.map((list) => describeList(list)).join('')));
+    for (const list of lists) printResult(options, list, describeList(list));
+    if (lists.length === 0 && options.json !== true)
+      tell('The graph has no lists. Add one with: stemma ingest README.md');
   });
 }
 
 function describeList({ id, title, origin, entries, ...list }: ListSummary & { origin: string }): string {
-  return `${id}\n  ${title}: ${foundInWords(list)}, ${counted(entries, 'entry', 'entries')}\n  ${origin}\n`;
+  return `${id}\n  ${title}: ${foundInWords(list)}, ${counted(entries, 'entry', 'entries')}\n  ${origin}`;
 }
 
 /** Changes the title and keeps the id, so that links and decisions still lead to the list. A collection's id follows its name. */
 export async function renameListCommand(id: string, title: string, options: ListsCommandOptions): Promise<void> {
   const named = title.trim();
   if (named === '') throw new StemmaError('wrong-use', 'stemma lists rename needs a title that is not empty.');
-  await withStores(options, async (stores) => {
+  await withStores(configure(options), { create: false }, async (stores) => {
     await stores.library.transaction(async (library) => {
       const saved = library.saved.get('collection', id);
       if (saved !== undefined) return void library.saved.putCollection(id, named, saved.papers);
@@ -46,12 +43,12 @@ export async function renameListCommand(id: string, title: string, options: List
       library.notes.note({ lists: [id] });
     });
     await followIfThere(stores);
-    process.stderr.write(printable(`${id} is now called "${named}".\n`));
+    tell(`${id} is now called "${named}".`);
   });
 }
 
 export async function removeListCommand(ids: readonly string[], options: ListsCommandOptions): Promise<void> {
-  await withStores(options, async (stores) => {
+  await withStores(configure(options), { create: false }, async (stores) => {
     const saved = ids.filter((id) => stores.library.saved.get('collection', id) !== undefined);
     const removeLists = ids.filter((id) => !saved.includes(id));
     for (const id of removeLists) if (stores.library.lists.find(id) === undefined) throw noSuchList(stores.library, id);
@@ -60,12 +57,12 @@ export async function removeListCommand(ids: readonly string[], options: ListsCo
       for (const id of saved) library.saved.set('collection', id, null);
     });
     const { removedPapers } = report.changed;
-    const with_ = removedPapers === 0 ? '' : `, and ${counted(removedPapers, 'paper')} that only its lines named`;
+    const alsoRemoved = removedPapers === 0 ? '' : `, and ${counted(removedPapers, 'paper')} that only its lines named`;
     const rest =
       options.prune === true
         ? `Pruned ${counted((await prune(stores, { dry: false })).papers, 'paper')}.`
         : 'Its papers stay until you run stemma prune.';
-    process.stderr.write(printable(`Removed ${ids.join(', ')}${with_}. ${rest}\n`));
+    tell(`Removed ${ids.join(', ')}${alsoRemoved}. ${rest}`);
   });
 }
 
@@ -74,13 +71,4 @@ function noSuchList(library: Library, id: string): StemmaError {
   return new StemmaError('not-found', `There is no list ${id}.`, {
     hint: ids.length === 0 ? 'The graph has no lists.' : `Lists: ${ids.join(', ')}.`,
   });
-}
-
-async function withStores(options: Overrides, use: (stores: Stores) => Promise<void>): Promise<void> {
-  const stores = await openStores(configure(options), { create: false });
-  try {
-    await use(stores);
-  } finally {
-    await closeStores(stores);
-  }
 }

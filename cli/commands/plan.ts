@@ -7,8 +7,8 @@ import { questions } from '../../graph/catalog/questions.ts';
 import { entriesOf } from '../../graph/export/entries.ts';
 import { type Engine, type Plan, StemmaError } from '../../graph/index.ts';
 import { missingTitlesNote } from '../../graph/model/coverage.ts';
-import { writeWhole } from '../../ingest/index.ts';
 import { withEngine } from '../run/asking.ts';
+import { tell, writeOutput } from '../run/output.ts';
 import { writeNotes } from '../run/write-notes.ts';
 import { planInWords } from '../text/answers/plan.ts';
 import { checkedInput, type GivenOptions, reportMeanings } from './question.ts';
@@ -39,10 +39,9 @@ export async function planCommand(options: PlanCommandOptions): Promise<void> {
       format === undefined
         ? printable(`${planInWords(plan)}\n`)
         : await exportPlan(plan, format, await entriesOf(engine, plannedIds(plan)), new Date());
-    if (options.output === undefined) process.stdout.write(text);
-    else await writeWhole(options.output, text);
+    await writeOutput(text, options.output);
     const note = format === 'json' ? null : missingTitlesNote(plan.stages);
-    if (note !== null) process.stderr.write(printable(`\n${note}\n`));
+    if (note !== null) tell('', note);
   });
 }
 
@@ -50,7 +49,7 @@ async function writePlanNotes(plan: Plan, folder: string): Promise<void> {
   const { planNotes } = await import('../../graph/export/plan-notes.ts');
   const { written, kept } = await writeNotes(folder, planNotes(plan));
   const changed = kept.length === 0 ? '' : ` Left as you changed them: ${kept.join(', ')}.`;
-  process.stderr.write(printable(`Wrote ${written.length} notes to ${folder}.${changed}\n`));
+  tell(`Wrote ${written.length} notes to ${folder}.${changed}`);
 }
 
 async function knownLines(path: string): Promise<string[]> {
@@ -71,8 +70,7 @@ async function knownPapers(engine: Engine, lines: readonly string[]): Promise<st
   const papers: string[] = [];
   for (const line of lines) {
     const meant = (await engine.subjects(line).catch(() => [])).find(({ kind }) => kind === 'paper');
-    if (meant === undefined)
-      process.stderr.write(`--known: no paper of this graph is called "${line.slice(0, 80)}".\n`);
+    if (meant === undefined) tell(`--known: no paper of this graph is called "${line.slice(0, 80)}".`);
     else papers.push(...meant.papers);
   }
   return papers;

@@ -1,10 +1,9 @@
-/** Runs the command of a question of the catalog: `stemma tree`, `stemma path` and the others. */
-import { printable } from '../../app/printable.ts';
 import { inputSchema, questionContext, sayMeanings } from '../../graph/catalog/definition.ts';
 import { fromText } from '../../graph/catalog/from-text.ts';
 import { type QuestionName, questions } from '../../graph/catalog/questions.ts';
 import { StemmaError, type Subject } from '../../graph/index.ts';
 import { type AskingOptions, withEngine } from '../run/asking.ts';
+import { print, printJson, tell } from '../run/output.ts';
 import { answerNotes, namedTexts } from '../text/answer-text.ts';
 import { largeTopicNote, thinTopicNotes } from '../text/completeness-note.ts';
 
@@ -16,7 +15,7 @@ export async function questionCommand<N extends QuestionName>(name: N, given: Gi
   const answer = await withEngine(given, (engine) =>
     questions[name].handle(input, questionContext(engine, undefined, reportMeanings)),
   );
-  if (given.json === true) return void process.stdout.write(`${JSON.stringify(answer)}\n`);
+  if (given.json === true) return printJson(answer);
   const view = {
     limit: Number.POSITIVE_INFINITY,
     evidence: given.evidence === true,
@@ -24,9 +23,9 @@ export async function questionCommand<N extends QuestionName>(name: N, given: Gi
     all: given.all === true,
     layout: given.dense === true ? 'dense' : given.themes === true ? 'themes' : undefined,
   } as const;
-  process.stdout.write(printable(`${namedTexts[name](answer, view)}\n`));
+  print(namedTexts[name](answer, view));
   const notes = answerNotes(answer, view, () => 'a higher --limit shows more');
-  if (notes !== null) process.stderr.write(printable(`\n${notes}\n`));
+  if (notes !== null) tell('', notes);
 }
 
 /** @throws StemmaError `wrong-use` naming every invalid option */
@@ -44,8 +43,8 @@ export function checkedInput(name: QuestionName, given: GivenOptions): Record<st
 
 /** Says on standard error what else a name may mean, and if its topic is thin. */
 export function reportMeanings(name: string, [likeliest, ...others]: readonly [Subject, ...Subject[]]): void {
-  if (others.length > 0) process.stderr.write(printable(`${sayMeanings(name, likeliest, others)}\n`));
+  if (others.length > 0) tell(sayMeanings(name, likeliest, others));
   const cut = largeTopicNote(likeliest);
-  if (cut !== null) process.stderr.write(printable(`${cut}\n`));
-  for (const note of thinTopicNotes([likeliest])) process.stderr.write(printable(`${note}\n\n`));
+  if (cut !== null) tell(cut);
+  for (const note of thinTopicNotes([likeliest])) tell(note, '');
 }

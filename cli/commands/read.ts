@@ -1,7 +1,6 @@
 /** `stemma read`: shows what the reader sees in files. Uses neither the store nor the network. */
 import { join } from 'node:path';
 import { standardInputList } from '../../app/ingest-plan.ts';
-import { printable } from '../../app/printable.ts';
 import { isStemmaError } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import {
@@ -13,6 +12,7 @@ import {
   readListFile,
 } from '../../ingest/index.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { print, tell } from '../run/output.ts';
 
 export interface ReadOptions {
   readonly format?: string;
@@ -24,7 +24,7 @@ export async function readCommand(files: readonly string[], options: ReadOptions
   const pdfs: PdfFile[] = [];
   const counts = { read: 0, failed: 0 };
   const fail = (message: string) => {
-    process.stderr.write(`${printable(message)}\n`);
+    tell(message);
     counts.failed++;
   };
   for (const file of files) {
@@ -54,15 +54,14 @@ export async function readCommand(files: readonly string[], options: ReadOptions
 }
 
 function showEntry(file: string, entry: PreviewEntry, { json }: ReadOptions): void {
-  const line = json === true ? JSON.stringify({ file, ...entry }) : describeEntry(file, entry);
-  process.stdout.write(`${printable(line)}\n`);
+  print(json === true ? JSON.stringify({ file, ...entry }) : describeEntry(file, entry));
 }
 
 function showList(file: string, list: ListText, options: ReadOptions): void {
   const { entries, warnings, format: found } = previewList(list);
   for (const entry of entries) showEntry(file, entry, options);
-  const summary = `${file}: ${counted(entries.length, 'entry', 'entries')}, read as ${found}.`;
-  process.stderr.write(`${printable([...warnings, summary].join('\n'))}\n`);
+  for (const warning of warnings) tell(warning);
+  tell(`${file}: ${counted(entries.length, 'entry', 'entries')}, read as ${found}.`);
 }
 
 /** Tab-separated: place, kind, title, first author, year, identifier, and the number of references if there are any. */

@@ -1,8 +1,8 @@
 /** `stemma review`: settling the entries of a list that are ambiguous, unresolved or wrong. */
 
-import { type OnlineOptions, openOnline } from '../../app/online.ts';
+import type { OnlineOptions } from '../../app/online.ts';
 import { printable } from '../../app/printable.ts';
-import { closeStores, configure, type Overrides, openStores, warn } from '../../app/session.ts';
+import { configure, type Overrides, warn, withStores } from '../../app/session.ts';
 import { parseIdentifier, type ReadingList, shorten } from '../../graph/index.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import {
@@ -21,6 +21,7 @@ import { keyInput, lineInput } from '../review/input.ts';
 import { openLink } from '../review/open-link.ts';
 import { type ReviewOutcome, review } from '../review/session.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { print, printJson } from '../run/output.ts';
 
 export interface ReviewCommandOptions extends Overrides, Pick<OnlineOptions, 'offline'> {
   readonly all?: boolean;
@@ -35,15 +36,14 @@ const nothingAsked: ReviewOutcome = { shown: 0, settled: 0, skipped: 0, pairs: 0
 
 export async function reviewCommand(name: string | undefined, options: ReviewCommandOptions): Promise<void> {
   const config = configure(options);
-  const stores = await openStores(config, { create: false });
   const how: ApplyOptions = {
     bibliographies: options.bibliography ?? [],
     names: options.names,
     json: options.json === true,
-    home: config.home,
-    online: () => openOnline(config, options.offline === true ? { offline: true } : {}),
+    offline: options.offline === true,
+    config,
   };
-  try {
+  await withStores(config, { create: false }, async (stores) => {
     const list = findList(stores.library, name);
     if (await wasEdited(list))
       warn(`${list.origin} has changed since it was ingested; run stemma ingest to update it.`);
@@ -53,10 +53,8 @@ export async function reviewCommand(name: string | undefined, options: ReviewCom
     const first = isNew || options.apply === true ? await applyDecisions(stores, list, how) : null;
     const asked = options.apply === true ? null : await askPerson(stores, list, file, options);
     const last = asked?.hasChanged === true ? await applyDecisions(stores, list, how) : null;
-    tell(list, asked?.file ?? file, asked?.outcome ?? nothingAsked, [first, last], how.json);
-  } finally {
-    await closeStores(stores);
-  }
+    printOutcome(list, asked?.file ?? file, asked?.outcome ?? nothingAsked, [first, last], how.json);
+  });
 }
 
 async function askPerson(stores: Stores, list: ReadingList, file: DecisionsAt, options: ReviewCommandOptions) {
@@ -97,7 +95,7 @@ async function identify({ graph }: Stores, text: string): Promise<{ id: string; 
   return key === null ? null : { id: key, title: null };
 }
 
-function tell(
+function printOutcome(
   list: ReadingList,
   { path, json }: DecisionsAt,
   outcome: ReviewOutcome,
@@ -108,8 +106,7 @@ function tell(
   const warnings = [...new Set(applied.flatMap((one) => one?.warnings ?? []))];
   if (applied.some((one) => one?.partsMissing === true)) process.exitCode = exitCodes.partsMissing;
   if (asJson) {
-    const file = json === null ? null : path;
-    process.stdout.write(`${JSON.stringify({ list: list.id, file, ...outcome, changed, warnings })}\n`);
+    printJson({ list: list.id, file: json === null ? null : path, ...outcome, changed, warnings });
     return;
   }
   for (const warning of warnings) warn(warning);
@@ -120,5 +117,5 @@ function tell(
   const { shown, settled, skipped, pairs } = outcome;
   const counts = `${settled} settled, ${counted(pairs, 'pair')}, ${skipped} skipped of ${shown} shown`;
   const where = json === null ? 'nothing decided' : `decisions are in ${path}`;
-  process.stdout.write(printable(`${[...lines, `${list.title}: ${counts}; ${where}.`].join('\n')}\n`));
+  print([...lines, `${list.title}: ${counts}; ${where}.`].join('\n'));
 }

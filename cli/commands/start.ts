@@ -7,6 +7,7 @@ import { closeStores, configure, type Overrides, openStores } from '../../app/se
 import { waitForNeo4j } from '../../app/wait-for-neo4j.ts';
 import { type Stores, wantsDemo } from '../../ingest/index.ts';
 import { runPlan } from '../run/ingesting.ts';
+import { tell } from '../run/output.ts';
 import { describeReport } from '../text/report.ts';
 import { serve } from './serve.ts';
 
@@ -28,14 +29,14 @@ export async function startCommand(
     const plan =
       list === undefined
         ? await demoPlan(stores)
-        : await listsPlan([list], { bibliographies: [], names: true, online, bundledLookup: options.bundledLookup });
+        : await listsPlan([list], { online, bundledLookup: options.bundledLookup });
     const ran = await runPlan(stores, plan, { json: false, always: false, home: config.home, isKillable: true });
     const report = ran ?? copied?.report ?? null;
     if (report !== null) {
-      const told = online === null ? [] : describeOnline(report.online, online).map((line) => `${line}\n`);
+      if (online !== null) tell(...describeOnline(report.online, online));
       // Lines of the demo that name no known paper are no news to a newcomer; the page and `review` have them.
       const lists = list === undefined ? report.lists.map((each) => ({ ...each, needsYou: [] })) : report.lists;
-      process.stderr.write(`${told.join('')}${describeReport({ ...report, lists })}`);
+      process.stderr.write(describeReport({ ...report, lists }));
     }
   } catch (error) {
     await closeStores(stores);

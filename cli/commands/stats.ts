@@ -1,32 +1,18 @@
-/** `stemma stats`: how much the graph holds, and from whom. */
-import { configure, type Overrides, openConfiguredEngine, openForQuestions } from '../../app/session.ts';
 import { printNumber } from '../../graph/model/print-number.ts';
+import { type AskingOptions, withEngine } from '../run/asking.ts';
+import { printResult } from '../run/output.ts';
 
-export async function statsCommand(options: Overrides & { readonly json?: boolean }): Promise<void> {
-  const config = configure(options);
-  const engine = openConfiguredEngine(config, await openForQuestions(config));
-  try {
-    const stats = await engine.stats();
-    if (options.json === true) {
-      process.stdout.write(`${JSON.stringify(stats)}\n`);
-      return;
-    }
-    const rows: [string, string][] = [
-      [
-        'papers',
-        `${printNumber(stats.papers)} (${printNumber(stats.full)} with a record, ${printNumber(stats.stubs)} known from citations)`,
-      ],
-      ['citations', printNumber(stats.citations)],
-      ...Object.entries(stats.sources).map(([name, citations]): [string, string] => [
-        `  ${name}`,
-        printNumber(citations),
-      ]),
-      ['lists', printNumber(stats.lists)],
-      ['store', stats.store],
-      ['version', String(stats.version)],
-    ];
-    for (const [name, value] of rows) process.stdout.write(`${name.padEnd(12)}${value}\n`);
-  } finally {
-    await engine.close();
-  }
+export async function statsCommand(options: AskingOptions): Promise<void> {
+  const stats = await withEngine(options, (engine) => engine.stats());
+  const [papers, full, stubs] = [stats.papers, stats.full, stats.stubs].map(printNumber);
+  const row = (name: string, value: string): string => `${name.padEnd(12)}${value}`;
+  const rows = [
+    row('papers', `${papers} (${full} with a record, ${stubs} known from citations)`),
+    row('citations', printNumber(stats.citations)),
+    ...Object.entries(stats.sources).map(([name, citations]) => row(`  ${name}`, printNumber(citations))),
+    row('lists', printNumber(stats.lists)),
+    row('store', stats.store),
+    row('version', String(stats.version)),
+  ];
+  printResult(options, stats, rows.join('\n'));
 }

@@ -12,13 +12,14 @@ import {
 } from '../../app/workspaces.ts';
 import { StemmaError } from '../../graph/index.ts';
 import { confirmed } from '../run/confirm.ts';
+import { type JsonOption, printResult, tell } from '../run/output.ts';
 
-export function listCommand({ json }: { readonly json?: boolean }): void {
+export function listCommand(options: JsonOption): void {
   const config = configureHome();
   const inUse = workspaceName(config.workspace ?? chosenWorkspace(config));
   for (const name of listWorkspaces(config)) {
     const current = name === inUse;
-    process.stdout.write(json === true ? `${JSON.stringify({ name, current })}\n` : `${current ? '*' : ' '} ${name}\n`);
+    printResult(options, { name, current }, `${current ? '*' : ' '} ${name}`);
   }
 }
 
@@ -32,17 +33,15 @@ export async function createCommand(
     given,
     store === undefined ? undefined : { store, database: database ?? null },
   );
-  process.stderr.write(
-    `Created ${name}. Add --workspace ${name} to a command, or run: stemma workspaces use ${name}\n`,
-  );
+  tell(`Created ${name}. Add --workspace ${name} to a command, or run: stemma workspaces use ${name}`);
 }
 
 export async function useCommand(given: string): Promise<void> {
-  process.stderr.write(`Commands use the workspace ${await chooseWorkspace(configureHome(), given)}.\n`);
+  tell(`Commands use the workspace ${await chooseWorkspace(configureHome(), given)}.`);
 }
 
 export async function renameCommand(given: string, to: string): Promise<void> {
-  process.stderr.write(`The workspace is now called ${await renameWorkspace(configureHome(), given, to)}.\n`);
+  tell(`The workspace is now called ${await renameWorkspace(configureHome(), given, to)}.`);
 }
 
 export async function removeCommand(given: string, { yes }: { readonly yes?: boolean }): Promise<void> {
@@ -54,7 +53,5 @@ export async function removeCommand(given: string, { yes }: { readonly yes?: boo
     });
   }
   const target = await removeWorkspace(config, name);
-  process.stderr.write(
-    `Removed ${name}.${target === null ? '' : ` It was a link; its files are still in ${target}.`}\n`,
-  );
+  tell(`Removed ${name}.${target === null ? '' : ` It was a link; its files are still in ${target}.`}`);
 }

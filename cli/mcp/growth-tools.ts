@@ -3,7 +3,14 @@ import type { McpServer, ServerContext } from '@modelcontextprotocol/server';
 import { z } from 'zod';
 import { checkFile, toCheckResult } from '../../app/check.ts';
 import type { Config } from '../../app/config.ts';
-import { expandPapers, fetchCitedTitles, ingestTopic, isIncomplete, type Noted, updatePapers } from '../../app/grow.ts';
+import {
+  expandPapers,
+  fetchCitedTitles,
+  ingestInputs,
+  isIncomplete,
+  type Noted,
+  updatePapers,
+} from '../../app/grow.ts';
 import { openOnline } from '../../app/online.ts';
 import { expandOptions, maxTitles } from '../../graph/answers/growth.ts';
 import { type Engine, namedPaper } from '../../graph/index.ts';
@@ -46,7 +53,10 @@ export function addGrowthTools(server: McpServer, engine: Engine, config: Config
   };
   server.registerTool('fetch_topic', topic, ({ topic: words }, context) =>
     replied(async () => {
-      const report = await ingestTopic(config, stores, words, hooksOf(context));
+      const report = await ingestInputs(config, stores, [`topic: ${words}`], {
+        ...hooksOf(context),
+        bundledLookup: false,
+      });
       return told(report, describeReport(report).trimEnd());
     }),
   );

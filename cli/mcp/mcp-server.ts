@@ -4,21 +4,13 @@ import { z } from 'zod';
 import { comparedLists } from '../../graph/answers/list.ts';
 import { paperPage } from '../../graph/answers/paper.ts';
 import { questionText } from '../../graph/answers/parameters.ts';
+import { papersOf } from '../../graph/catalog/answer-question.ts';
 import { inputSchema, questionContext, withOwnNames } from '../../graph/catalog/definition.ts';
 import { type QuestionName, questionNames, questions } from '../../graph/catalog/questions.ts';
 import { exportFormats } from '../../graph/export/export-formats.ts';
 import { exportSelection, type Selection } from '../../graph/export/export-selection.ts';
-import {
-  answerOf,
-  ask,
-  describePaper,
-  type Engine,
-  listed,
-  type Paper,
-  parseIdentifier,
-  type Subject,
-  searchWords,
-} from '../../graph/index.ts';
+import { answerOf, ask, describePaper, type Engine, listed, parseIdentifier, type Subject } from '../../graph/index.ts';
+import { hasWords } from '../../graph/model/paper-search.ts';
 import { comparedInWords } from '../commands/compare-lists.ts';
 import { type AnyAnswer, answerInWords, answerNotes, namedTexts, type View } from '../text/answer-text.ts';
 import { thinTopicNotes } from '../text/completeness-note.ts';
@@ -60,7 +52,7 @@ function addQuestion<N extends QuestionName>(server: McpServer, engine: Engine, 
       // Without columns a tree is an outline, which has the titles.
       const view = { of: subjects[0], limit: Number.POSITIVE_INFINITY, list: withWholeTitles, columns: 0, all: true };
       const text = [...thinTopicNotes(subjects), namedTexts[name](answer, view)].join('\n\n');
-      return told(question.say(input, ...subjects), answer, text, view);
+      return told(question.say(input, ...subjects), answer, question.papers(answer), text, view);
     }),
   );
 }
@@ -80,12 +72,9 @@ function addAsk(server: McpServer, engine: Engine): void {
       const next = answered.next === undefined ? '' : `\n\nAlso asked, and not answered here:${listed(answered.next)}`;
       const format =
         answered.export === undefined ? '' : `\n\nFor ${answered.export}, pass the same words to the export tool.`;
-      return told(
-        answered.said,
-        answered.answer,
-        answerInWords(answered, withWholeTitles) + next + format,
-        answered.question,
-      );
+      const { said, answer, question: typed } = answered;
+      const text = answerInWords(answered, withWholeTitles) + next + format;
+      return told(said, answer, papersOf(typed.ask).papers(answer), text, typed);
     }),
   );
 }
@@ -104,7 +93,9 @@ function addSearch(server: McpServer, engine: Engine): void {
   server.registerTool('search', config, async ({ query, limit }) =>
     replied(async () => {
       const found = await engine.search(query, limit);
-      const items = found.filter((paper) => hasWords(paper, query));
+      // The search also gives papers that have only some of the words. They are no answer.
+      const isIdentifier = parseIdentifier(query) !== null;
+      const items = found.filter((paper) => isIdentifier || paper.id === query || hasWords(paper, query));
       if (items.length > 0) {
         const text = items.map((paper) => `${paper.id}  ${describePaper(paper)}`).join('\n');
         return { text, outcome: { status: 'answered', answer: { items, next: null } } };
@@ -137,14 +128,6 @@ function addCompareLists(server: McpServer, engine: Engine): void {
       return { text: comparedInWords(answer), outcome: { status: 'answered', answer } };
     }),
   );
-}
-
-/** A search also gives papers with a part of the words: for a person to choose from, and no answer. */
-function hasWords({ id, title, shortName = '', authors, venue, year }: Paper, query: string): boolean {
-  if (parseIdentifier(query) !== null || id === query) return true;
-  const text = [title, shortName, ...authors.map(({ name }) => name), venue ?? '', year ?? ''].join(' ');
-  const words = searchWords(text);
-  return searchWords(query).every((wanted) => words.some((word) => word.startsWith(wanted)));
 }
 
 function addExport(server: McpServer, engine: Engine): void {
@@ -181,9 +164,15 @@ function addExport(server: McpServer, engine: Engine): void {
   );
 }
 
-function told(said: string, answer: AnyAnswer, text: string, view: Pick<View, 'of' | 'limit'>): Told {
+function told(
+  said: string,
+  answer: AnyAnswer,
+  found: readonly unknown[],
+  text: string,
+  view: Pick<View, 'of' | 'limit'>,
+): Told {
   const notes = answerNotes(answer, view, (papers) => `a higher \`limit\`, or "top ${papers}" in words, shows more`);
-  const result = outcomeOf(said, answer, notes);
+  const result = outcomeOf(said, answer, found, notes);
   const words = result.status === 'answered' ? text : `${result.status}: ${result.why}`;
   return { text: [said, words, notes ?? ''].filter((part) => part !== '').join('\n\n'), outcome: result };
 }

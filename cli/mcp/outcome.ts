@@ -9,7 +9,7 @@ import { splitFetchAdvice } from '../../graph/model/topic.ts';
 import type { AnyAnswer } from '../text/answer-text.ts';
 import { rootsToward } from '../text/completeness-note.ts';
 
-export const statuses = ['answered', 'none-in-this-graph', 'not-known'] as const;
+const statuses = ['answered', 'none-in-this-graph', 'not-known'] as const;
 
 export function outcome(answer: z.ZodType) {
   return z.strictObject({
@@ -31,9 +31,14 @@ export interface Outcome {
   readonly answer?: unknown;
 }
 
-/** @param notes what the answer leaves out */
-export function outcomeOf(said: string, answer: AnyAnswer, notes: string | null): Outcome {
-  if (hasFound(answer)) return { status: 'answered', said, ...(notes === null ? {} : { why: notes }), answer };
+/**
+ * @param papers those that the answer found, as its definition in the catalog lists them
+ * @param notes what the answer leaves out
+ */
+export function outcomeOf(said: string, answer: AnyAnswer, papers: readonly unknown[], notes: string | null): Outcome {
+  // Many systems have no paper, so they are counted themselves.
+  const isFound = 'system' in answer ? answer.system !== null || answer.items.length > 0 : papers.length > 0;
+  if (isFound) return { status: 'answered', said, ...(notes === null ? {} : { why: notes }), answer };
   const unread = rootsToward('ancestors', answer)
     .filter(({ referencesStatus }) => referencesStatus !== 'known')
     .map(({ title }) => `"${title}"`);
@@ -53,21 +58,11 @@ export function outcomeOf(said: string, answer: AnyAnswer, notes: string | null)
 }
 
 /** A name that means nothing here, or a question that is not understood. Other errors are none of the assistant's. */
-export function notKnown(error: unknown): Outcome | null {
+function notKnown(error: unknown): Outcome | null {
   if (!isStemmaError(error) || error.code === 'internal') return null;
   const [hint, topic] = splitFetchAdvice(error.hint ?? '');
   const tool = topic === undefined ? '' : `The tool \`fetch_topic\` fetches "${topic}" as a topic.`;
   return { status: 'not-known', why: [error.message, hint, tool].filter((part) => part !== '').join(' ') };
-}
-
-function hasFound(answer: AnyAnswer): boolean {
-  if ('system' in answer && answer.system !== null) return true;
-  if ('direction' in answer) return answer.direction !== null;
-  if ('items' in answer) return answer.items.length > 0;
-  if ('prerequisites' in answer) return answer.prerequisites.length > 0;
-  if ('stages' in answer) return answer.stages.length > 0;
-  if ('clusters' in answer) return answer.clusters.length > 0;
-  return !('papers' in answer) || answer.papers.length > 0;
 }
 
 export interface Told {

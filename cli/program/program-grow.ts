@@ -1,11 +1,9 @@
 /** The `expand`, `fetch-titles`, `update` and `demo` commands with their options. */
 import { type Command, Option } from 'commander';
-import { sourcesHelp } from './sources-help.ts';
-import { storeOption } from './store-option.ts';
+import { refreshOption, sourcesOption, storeOption } from './shared-help.ts';
 
 const commands = () => import('../commands/grow.ts');
 const jsonOption = ['--json', 'progress and result as JSON lines'] as const;
-const sourcesOption = ['--sources <names...>', sourcesHelp] as const;
 
 export function addGrowth(program: Command): void {
   program
@@ -20,7 +18,7 @@ export function addGrowth(program: Command): void {
         'references',
       ]),
     )
-    .option('--refresh', 'ignore cached answers')
+    .option(...refreshOption)
     .option(...sourcesOption)
     .option(...jsonOption)
     .option(...storeOption)

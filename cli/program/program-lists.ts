@@ -1,7 +1,6 @@
 /** The `read`, `lists`, `check` and `prune` commands with their options. */
 import type { Command } from 'commander';
-import { sourcesHelp } from './sources-help.ts';
-import { storeOption } from './store-option.ts';
+import { refreshOption, sourcesOption, storeOption } from './shared-help.ts';
 
 export function addRead(program: Command): void {
   program
@@ -75,8 +74,8 @@ export function addCheck(program: Command): void {
     .option('--format <format>', 'text, json, sarif or md', 'text')
     .option('--output <file>', 'write into a file instead of standard output')
     .option('--offline', 'use no network: only what is known and cached answers')
-    .option('--refresh', 'ignore cached answers')
-    .option('--sources <names...>', sourcesHelp)
+    .option(...refreshOption)
+    .option(...sourcesOption)
     .option('--allow-private', 'also ask private addresses')
     .option(...storeOption)
     .addHelpText(

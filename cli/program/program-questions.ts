@@ -3,7 +3,7 @@ import { Argument, type Command, Option } from 'commander';
 import type { z } from 'zod';
 import { typesOf, whenAbsent } from '../../graph/catalog/from-text.ts';
 import { type QuestionName, questionNames, questions } from '../../graph/catalog/questions.ts';
-import { storeOption } from './store-option.ts';
+import { storeOption } from './shared-help.ts';
 
 const directions = () => [
   new Option('--down', 'what builds on it (the default)').conflicts('up'),

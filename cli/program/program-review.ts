@@ -1,6 +1,6 @@
 /** The `why-merged` and `review` commands with their options. */
 import type { Command } from 'commander';
-import { storeOption } from './store-option.ts';
+import { storeOption } from './shared-help.ts';
 
 export function addWhyMerged(program: Command): void {
   program

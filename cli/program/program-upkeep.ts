@@ -1,6 +1,6 @@
 /** The commands that keep library and graph safe and sound, with their options. */
 import type { Command } from 'commander';
-import { storeOption } from './store-option.ts';
+import { storeOption } from './shared-help.ts';
 
 export function addUpkeep(program: Command): void {
   program

@@ -7,8 +7,7 @@ import { addQuestions } from './program-questions.ts';
 import { addReview, addWhyMerged } from './program-review.ts';
 import { addUpkeep } from './program-upkeep.ts';
 import { addWorkspaces } from './program-workspaces.ts';
-import { sourcesHelp } from './sources-help.ts';
-import { storeOption } from './store-option.ts';
+import { refreshOption, sourcesOption, storeOption } from './shared-help.ts';
 
 export function createProgram(version: string): Command {
   const program = new Command('stemma')
@@ -81,7 +80,7 @@ function addIngest(program: Command): void {
     .option('--pdfs', 'also fetch and read the PDFs that the lists link or that are open access')
     .option('--no-names', 'match by title only: ignore short names and known links')
     .option('--offline', 'use no network: only files and cached answers')
-    .option('--refresh', 'ignore cached answers')
+    .option(...refreshOption)
     .option('--depth <steps>', 'how far references are followed, 0 to 3 (default: 1)')
     .option(
       '--citations <count>',
@@ -89,7 +88,7 @@ function addIngest(program: Command): void {
     )
     .option('--limit <works>', 'most works to look up in all, those most cited by the lists first (default: 20000)')
     .option('--limit-per-paper <works>', 'most works to look up among those that one paper cites (default: all)')
-    .option('--sources <names...>', sourcesHelp)
+    .option(...sourcesOption)
     .option('--plan', 'only show the requests it would make, their cost and duration')
     .option('--json', 'progress and result as JSON lines')
     .addOption(new Option('--posted <file>', 'a list that was sent to the server').hideHelp())
@@ -134,8 +133,8 @@ function addResolve(program: Command): void {
     .description('show which paper each line means, and why; stores nothing')
     .option('--bibliography <file...>', 'further JSON Lines of papers to look things up in')
     .option('--offline', 'use no network: only the graph, the bundled collection and cached answers')
-    .option('--refresh', 'ignore cached answers')
-    .option('--sources <names...>', sourcesHelp)
+    .option(...refreshOption)
+    .option(...sourcesOption)
     .option('--json', 'one JSON object for each line')
     .option(...storeOption)
     .addHelpText('after', '\nExamples:\n  stemma resolve references.txt\n  pbpaste | stemma resolve - --json\n')

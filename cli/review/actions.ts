@@ -25,23 +25,23 @@ export const help = [
   'k    skip (also Enter)        u  undo        q  quit; what was decided is kept        ?  this help',
 ];
 
+const withoutArguments: Readonly<Record<string, 'skip' | 'not-a-paper' | 'undo' | 'quit' | 'reopen'>> = {
+  '': 'skip',
+  k: 'skip',
+  n: 'not-a-paper',
+  u: 'undo',
+  q: 'quit',
+  r: 'reopen',
+};
+
 /** @param line as typed, or composed from single keys */
 export function parseAction(line: string): ReviewAction {
   const text = line.trim();
   if (/^\d+(?:[\s,+]+\d+)*$/.test(text)) return { kind: 'choose', numbers: numbersIn(text) };
   const [, letter = '', rest = ''] = /^(\S)\s*(.*)$/s.exec(text) ?? [];
+  const kind = withoutArguments[letter];
+  if (kind !== undefined) return rest === '' ? { kind } : unclear(text);
   switch (letter) {
-    case '':
-    case 'k':
-      return rest === '' ? { kind: 'skip' } : unclear(text);
-    case 'n':
-      return rest === '' ? { kind: 'not-a-paper' } : unclear(text);
-    case 'u':
-      return rest === '' ? { kind: 'undo' } : unclear(text);
-    case 'q':
-      return rest === '' ? { kind: 'quit' } : unclear(text);
-    case 'r':
-      return rest === '' ? { kind: 'reopen' } : unclear(text);
     case '?':
     case 'h':
       return { kind: 'help' };

@@ -1,7 +1,8 @@
 /** Applies decisions to the graph: directly where that is enough, else by ingesting the list's stored text again. */
 
-import { sourceName } from '../../app/ingest-plan.ts';
-import { describeOnline, type Online } from '../../app/online.ts';
+import type { Config } from '../../app/config.ts';
+import { budgetOf, sourceName } from '../../app/ingest-plan.ts';
+import { describeOnline, withOnline } from '../../app/online.ts';
 import { warn } from '../../app/session.ts';
 import { bundledBibliographies } from '../../data/index.ts';
 import type { ReadingList, StoredEntry } from '../../graph/index.ts';
@@ -27,20 +28,18 @@ export interface ApplyOptions {
   readonly bibliographies: readonly string[];
   readonly names: boolean;
   readonly json: boolean;
-  /** Where lists without a folder of their own have their decisions. */
-  readonly home: string;
-  /** Opened only when an ingest is needed. */
-  readonly online: () => Online;
+  readonly offline: boolean;
+  readonly config: Config;
 }
 
 export async function applyDecisions(stores: Stores, list: ReadingList, options: ApplyOptions): Promise<Applied> {
-  const quick = await settle(stores, list.id, () => findDecisions(list, options.home));
+  const { config, json, offline } = options;
+  const quick = await settle(stores, list.id, () => findDecisions(list, config.home));
   if (quick !== null) {
     return { changed: quick.map(({ before, after }) => toLine(before, after)), warnings: [], partsMissing: false };
   }
   const before = entriesOf(stores, list.id);
-  const online = options.online();
-  try {
+  return withOnline(config, { offline }, async (online) => {
     const files = [bundledBibliographies(), ...options.bibliographies];
     const local = await Promise.all(
       files.map((file, at) => openLocalFile(file, { name: sourceName(file, at), names: options.names })),
@@ -53,17 +52,10 @@ export async function applyDecisions(stores: Stores, list: ReadingList, options:
       citations: online.citations,
     };
     const inputs = [{ name: list.origin, contents: [list.text, ...online.inputs] }];
-    const report = await runPlan(
-      stores,
-      {
-        inputs,
-        request: async () => request,
-        budgetLeft: (source) => online.open.budgets.remaining(source, online.open.clock.now()),
-      },
-      { json: options.json, always: true, home: options.home },
-    );
+    const plan = { inputs, request: async () => request, ...budgetOf(online) };
+    const report = await runPlan(stores, plan, { json, always: true, home: config.home });
     const told = report === null ? [] : describeOnline(report.online, online);
-    if (!options.json) for (const line of told) warn(line);
+    if (!json) for (const line of told) warn(line);
     const after = entriesOf(stores, list.id);
     return {
       changed: [...after].flatMap(([key, entry]) => {
@@ -73,9 +65,7 @@ export async function applyDecisions(stores: Stores, list: ReadingList, options:
       warnings: report?.lists[0]?.warnings ?? [],
       partsMissing: (report?.online.missing.length ?? 0) > 0,
     };
-  } finally {
-    await online.open.close();
-  }
+  });
 }
 
 function entriesOf({ library }: Stores, list: string): ReadonlyMap<string, StoredEntry> {

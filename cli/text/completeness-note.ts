@@ -29,7 +29,7 @@ export function completenessNote(answer: object): string | null {
   );
 }
 
-/** Comes before the answer. */
+/** For each subject that the graph has few papers on, says so and how to fetch it. Printed before the answer. */
 export function thinTopicNotes(subjects: readonly (Subject | undefined)[]): string[] {
   return subjects.flatMap((subject) =>
     subject === undefined

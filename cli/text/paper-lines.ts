@@ -6,7 +6,7 @@ import { marksOf } from '../../graph/model/paper-label.ts';
 export const usualPapers = 15;
 const titleLength = 56;
 
-export function paperLine(paper: Paper): string {
+function paperLine(paper: Paper): string {
   return `${paper.year ?? '    '}  ${shorten(nameOf(paper), titleLength)}${marksOf(paper)}`;
 }
 

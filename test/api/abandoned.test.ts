@@ -6,7 +6,6 @@ import { type EngineOptions, openEngine } from '../../graph/index.ts';
 import { route } from '../../server/http/route.ts';
 import { createApp, readConfig } from '../../server/index.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
-import { noQuery } from '../../server/schemas/parameters.ts';
 import { health } from '../../server/schemas/service.ts';
 import { smallGraph, storeWith } from '../unit/graph/engine/small-graph.ts';
 
@@ -21,7 +20,6 @@ const endless = route({
   summary: 'Never answers',
   example: '/api/endless',
   heavy: true,
-  query: noQuery,
   response: health,
   handle: (_, { signal }) => untilAborted(signal),
 });

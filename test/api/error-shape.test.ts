@@ -9,7 +9,6 @@ import { StemmaError } from '../../graph/index.ts';
 import { type ProblemCode, problemKinds } from '../../server/http/problem.ts';
 import { type AnyRoute, route } from '../../server/http/route.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
-import { noQuery } from '../../server/schemas/parameters.ts';
 import { health, problem } from '../../server/schemas/service.ts';
 import { temporaryStoresForAll } from '../support/temporary-store.ts';
 import { raft, smallGraph } from '../unit/graph/engine/small-graph.ts';
@@ -169,7 +168,6 @@ describe('inside', () => {
       path: '/api/fails',
       summary: 'Fails',
       example: '/api/fails',
-      query: noQuery,
       response: health,
       handle: () => Promise.reject(error),
     });

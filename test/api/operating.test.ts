@@ -5,7 +5,6 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { route } from '../../server/http/route.ts';
 import { type Environment, readConfig, startServer } from '../../server/index.ts';
 import { allRoutes } from '../../server/routes/all-routes.ts';
-import { noQuery } from '../../server/schemas/parameters.ts';
 import { health, problem } from '../../server/schemas/service.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 import { testServer } from './test-server.ts';
@@ -65,7 +64,6 @@ describe('folders of this machine', () => {
       path: '/api/tells',
       summary: 'Names a file',
       example: '/api/tells',
-      query: noQuery,
       response: health,
       handle: async () => ({ status: `${home}/read.json` as 'ok', version: 1 }),
     });

@@ -2,7 +2,6 @@ import request from 'supertest';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type AnyRoute, route } from '../../server/http/route.ts';
 import type { Environment } from '../../server/index.ts';
-import { noQuery } from '../../server/schemas/parameters.ts';
 import { health } from '../../server/schemas/service.ts';
 import { startZotero } from '../standin/zotero.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
@@ -14,7 +13,6 @@ const write: AnyRoute = route({
   summary: 'Writes',
   example: '/api/write',
   writes: true,
-  query: noQuery,
   response: health,
   handle: async () => ({ status: 'ok' as const, version: 1 }),
 });

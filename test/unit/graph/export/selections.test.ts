@@ -40,6 +40,12 @@ it('exports each entry of a list on one line, and gives a DOI to its own entry o
   expect(own).toEqual({ items: items.with(1, { ...items[1], DOI: '10.4321/salt' }) });
 });
 
+it('leaves out the papers of another list', async () => {
+  const { stemma } = await libraryOf({ 'all.json': JSON.stringify(items), 'known.json': JSON.stringify([items[1]]) });
+  const ris = await stemma.export({ ids: items.map(({ title }) => title), notIn: 'known', format: 'ris' });
+  expect(ris.match(/(?<=TI {2}- ).*/g)).toEqual([items[0].title, items[2].title]);
+});
+
 it('says which lines of a list are left out', async () => {
   const { stemma } = await libraryOf({ 'papers.txt': 'A. Berg. Tidal mixing in unknown estuaries. Coasts, 2019.\n' });
   expect(await stemma.export({ list: 'papers' })).toContain('% Left out because no paper is matched: line 1 ');
