@@ -35,6 +35,13 @@ export function parseDoi(text: string): string | null {
   return doi.startsWith('10.5555/') || !/^10\.\d{4,9}(\.\d+)*\/.+/.test(doi) ? null : doi;
 }
 
+/** Returns what a parsed DOI identifies: `10.48550/arxiv.X` is the arXiv id X, any other is itself. */
+export function identifiersOfDoi(doi: string | null | undefined): Identifiers {
+  if (doi == null) return {};
+  const arxiv = doi.startsWith('10.48550/arxiv.') ? parseArxivId(doi) : null;
+  return arxiv === null ? { doi } : { arxiv };
+}
+
 /** ACM's `10.5555/…` numbers: identifiers of the ACM library, not registered DOIs; null when the text holds none. */
 export function parseAcmNumber(text: string): string | null {
   const match = /\b10\.5555\/([\w.]+)/.exec(text);
@@ -94,6 +101,11 @@ export function toKey(scheme: Scheme, value: string): string {
   return `${scheme}:${value}`;
 }
 
+/** The part of a key before its first colon. */
+export function schemeOf(key: string): string {
+  return key.slice(0, key.indexOf(':'));
+}
+
 /** All identifiers of a record as keys, preferred schemes first. */
 export function identifierKeys(identifiers: Identifiers): string[] {
   const keys: string[] = [];
@@ -131,11 +143,7 @@ export function parseIdentifier(text: string): string | null {
   const arxiv = parseArxivId(trimmed);
   if (arxiv !== null) return toKey('arxiv', arxiv);
   const doi = parseDoi(trimmed);
-  if (doi !== null) {
-    const arxivOfDoi = /^10\.48550\/arxiv\.(.+)$/.exec(doi);
-    const id = arxivOfDoi === null ? null : parseArxivId(arxivOfDoi[1]!);
-    return id === null ? toKey('doi', doi) : toKey('arxiv', id);
-  }
+  if (doi !== null) return identifierKeys(identifiersOfDoi(doi))[0]!;
   const acm = parseAcmNumber(trimmed);
   if (acm !== null) return toKey('acm', acm);
   const openalex = /^(?:https?:\/\/(?:api\.)?openalex\.org\/(?:works\/)?)?(W\d+)$/i.exec(trimmed);

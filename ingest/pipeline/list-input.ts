@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
+import { throwUnreadable } from '../../graph/files/unreadable.ts';
 import { StemmaError } from '../../graph/model/errors.ts';
 import { checkLength, checkListSize } from '../../graph/model/input-limits.ts';
 import type { ReadingList } from '../../graph/model/reading-list.ts';
@@ -89,10 +90,7 @@ export async function readListFile(path: string, options: ListOptions = {}): Pro
       hint: 'Name its file, or - for standard input.',
     });
   }
-  const info = await stat(path).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
-    throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
-  });
+  const info = await stat(path).catch((cause) => throwUnreadable(path, cause));
   if (info.isDirectory()) {
     const files = await folderPdfs(path);
     if (files.length > 0)

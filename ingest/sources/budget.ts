@@ -7,7 +7,6 @@ import { readFileSync } from 'node:fs';
 import { writeWholeSync } from '../../graph/files/write-whole.ts';
 import type { StatedBudget } from './http/answer-headers.ts';
 import { SourceFailure } from './http/failure.ts';
-import type { Spending } from './http/spending.ts';
 
 export interface Budget {
   readonly limit: number;
@@ -22,7 +21,7 @@ export interface KeyedBudget {
   readonly limit: number;
 }
 
-export class Budgets implements Spending {
+export class Budgets {
   readonly #granted: Readonly<Record<string, number>>;
   readonly #file: string | null;
   readonly #budgets: Map<string, Budget>;
@@ -52,10 +51,12 @@ export class Budgets implements Spending {
     return limit === undefined ? undefined : { limit, remaining: limit, resetsAt: nextMidnight(now) };
   }
 
+  /** What is left; null when the host has no budget. */
   remaining(host: string, now: number): number | null {
     return this.get(host, now)?.remaining ?? null;
   }
 
+  /** Takes `cost` from what is left. @throws SourceFailure `budget` when less than `cost` and `reserve` is left */
   spend(host: string, cost: number, now: number, reserve = 0): void {
     const budget = this.get(host, now);
     if (budget === undefined || cost === 0) return;
@@ -69,6 +70,7 @@ export class Budgets implements Spending {
     this.#budgets.set(this.#account(host), { ...budget, remaining: budget.remaining - cost });
   }
 
+  /** Replaces the computed budget with the one that the host states. */
   learn(host: string, { limit, remaining, resetsAt }: StatedBudget, now: number): void {
     const known = this.get(host, now);
     this.#budgets.set(this.#account(host), {
@@ -78,6 +80,7 @@ export class Budgets implements Spending {
     });
   }
 
+  /** Counts against the keyless budget from now on. */
   dropKey(host: string): void {
     this.#keyed.delete(host);
   }

@@ -11,7 +11,7 @@ export interface SourceCapabilities {
   /** Identifier schemes that `lookUp` understands, the surest first. */
   readonly identifiers: readonly Scheme[];
   /** It knows under which links and short names papers are asked for. */
-  readonly knowsNames: boolean;
+  readonly knowsNames?: boolean;
   readonly titleSearch: boolean;
   readonly references: boolean;
   /** It tells who cites a record. */
@@ -20,8 +20,6 @@ export interface SourceCapabilities {
   readonly filtersCitations?: boolean;
   /** It reaches over the network; such sources are left out offline. */
   readonly needsNetwork: boolean;
-  /** How many questions it takes at once. */
-  readonly concurrency: number;
   /**
    * When keys are put to it: `always`; only those of which no source before knew a `record`; only those of whose
    * `references` none before knew. `always` unless given.

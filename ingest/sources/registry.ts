@@ -7,9 +7,9 @@ import { crossref } from './crossref/registration.ts';
 import { dataCite } from './datacite/registration.ts';
 import { dblp } from './dblp/registration.ts';
 import { diskCache } from './http/answer-cache.ts';
-import { ApiClient } from './http/api-client.ts';
+import { ApiClient, type ClientOptions } from './http/api-client.ts';
 import { type Clock, systemClock } from './http/clock.ts';
-import { networkTransport, type Transport } from './http/transport.ts';
+import { networkTransport } from './http/transport.ts';
 import type { MetadataSource } from './metadata-source.ts';
 import { openAlex } from './openalex/registration.ts';
 import { openCitations } from './opencitations/registration.ts';
@@ -46,17 +46,12 @@ export interface SourceSettings {
   readonly version: string;
 }
 
-export interface OpenOptions {
+export interface OpenOptions
+  extends Partial<
+    Pick<ClientOptions, 'offline' | 'refresh' | 'onWarning' | 'onParked' | 'clock' | 'transport' | 'random'>
+  > {
   /** Names of sources; all but the opt-in ones unless given. */
   readonly names?: readonly string[];
-  readonly offline?: boolean;
-  readonly refresh?: boolean;
-  readonly onWarning?: (message: string) => void;
-  /** A host will not be asked before `until`, milliseconds since 1970. */
-  readonly onParked?: (source: string, until: number) => void;
-  readonly clock?: Clock;
-  readonly transport?: Transport;
-  readonly random?: () => number;
 }
 
 export interface OpenSources {
@@ -81,19 +76,14 @@ export function openSources(settings: SourceSettings, options: OpenOptions = {})
     const caller = callerOf(settings, registration);
     const baseUrl = (settingOf(settings, registration).url ?? registration.baseUrl).replace(/\/+$/, '');
     const policy = { name: registration.name, baseUrl, ...registration.host(caller) };
-    const { offline = false, refresh = false, onWarning, onParked, random } = options;
     const client = new ApiClient(policy, {
+      ...options,
       clock,
       transport,
       cache,
       spending: budgets,
-      offline,
-      refresh,
       userAgent: `Stemma/${settings.version}`,
       ...(baseUrl === registration.baseUrl ? {} : { probe: registration.probe }),
-      ...(onWarning === undefined ? {} : { onWarning }),
-      ...(onParked === undefined ? {} : { onParked }),
-      ...(random === undefined ? {} : { random }),
     });
     return registration.create(client, context);
   });

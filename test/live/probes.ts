@@ -14,7 +14,7 @@ import { mapMetadata } from '../../ingest/sources/opencitations/mapping.ts';
 import { metadataOf } from '../../ingest/sources/opencitations/requests.ts';
 import { mapBatch } from '../../ingest/sources/semantic-scholar/mapping.ts';
 import { papersByIds } from '../../ingest/sources/semantic-scholar/requests.ts';
-import type { MappedRecord } from '../../ingest/sources/shared/api-source.ts';
+import type { MappedRecord } from '../../ingest/sources/shared/fetch-works.ts';
 import { doiOfArxivId, type Mapped, type MappingContext } from '../../ingest/sources/shared/record-parts.ts';
 import type { SourceName } from '../../ingest/sources/source-names.ts';
 import { mapAnswer } from '../../ingest/sources/unpaywall/mapping.ts';

@@ -1,14 +1,15 @@
 /** Asks each host once and says what Stemma needs of the answer and does not find there. */
-import { memoryCache } from '../../ingest/sources/http/answer-cache.ts';
+
+import { Budgets } from '../../ingest/sources/budget.ts';
 import { ApiClient } from '../../ingest/sources/http/api-client.ts';
 import { type Clock, systemClock } from '../../ingest/sources/http/clock.ts';
 import { isSourceFailure } from '../../ingest/sources/http/failure.ts';
-import { unlimited } from '../../ingest/sources/http/spending.ts';
 import { networkTransport, type Transport } from '../../ingest/sources/http/transport.ts';
 import type { Caller, SourceRegistration } from '../../ingest/sources/registration.ts';
 import { registrations, type SourceSetting } from '../../ingest/sources/registry.ts';
-import type { MappedRecord } from '../../ingest/sources/shared/api-source.ts';
+import type { MappedRecord } from '../../ingest/sources/shared/fetch-works.ts';
 import type { SourceName } from '../../ingest/sources/source-names.ts';
+import { memoryCache } from '../support/memory-cache.ts';
 import { type Probe, type ProbePapers, probesOf } from './probes.ts';
 
 export interface SmokeResult {
@@ -86,7 +87,7 @@ function clientOf(
       clock: options.clock ?? systemClock,
       transport,
       cache: memoryCache(),
-      spending: unlimited,
+      spending: new Budgets({}, null),
       userAgent: `Stemma/${options.version}`,
     },
   );

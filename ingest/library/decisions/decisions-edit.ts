@@ -2,7 +2,9 @@
  * Changing a decisions file. Keys are sorted and one pair stands on a line, so that two persons' changes merge and a diff
  * reads well; what the file says beyond what is known here stays.
  */
-import { isObject, noDecisions, parseDecisions } from './decisions.ts';
+
+import { isObject } from '../../../graph/model/objects.ts';
+import { noDecisions, parseDecisions } from './decisions.ts';
 
 export type Decision =
   | {

@@ -4,6 +4,7 @@
  * can be used is warned of, by file and line, and the rest counts.
  */
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { isObject } from '../../../graph/model/objects.ts';
 import type { Decided } from '../../works/merge/clusters.ts';
 import { type JsonPlaces, jsonPlaces, pathKey, syntaxErrorLine } from './decisions-json.ts';
 
@@ -84,10 +85,6 @@ function parseObject(json: string, path: string): Record<string, unknown> {
     });
   }
   throw new StemmaError('bad-input', `${path}: expected a JSON object.`);
-}
-
-export function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function parseEntry(entry: unknown, where: string): FiledDecision {

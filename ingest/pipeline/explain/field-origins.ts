@@ -1,7 +1,7 @@
 /** Where each value that is shown of a work comes from: the rule that picks it, who says so and who says otherwise. */
 
 import { tally } from '../../../graph/model/group-by.ts';
-import { identifierKeys } from '../../../graph/model/identifiers.ts';
+import { identifierKeys, schemeOf } from '../../../graph/model/identifiers.ts';
 import type { PaperRecord, ReferenceString } from '../../../graph/model/paper.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
 import type { CountedPaper } from '../../../graph/store/graph-store.ts';
@@ -166,7 +166,7 @@ function printedOtherwise(values: readonly (string | null)[]): { from: string; v
 }
 
 function identifierOrigin(key: string, { records, strings }: PaperEvidence): FieldOrigin {
-  const scheme = key.slice(0, key.indexOf(':'));
+  const scheme = schemeOf(key);
   const has = ({ identifiers }: Pick<PaperRecord, 'identifiers'>) => identifierKeys(identifiers).includes(key);
   const from = records.filter(has).map((record) => record.key);
   const printing = strings.filter(has).length;

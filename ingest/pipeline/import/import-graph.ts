@@ -5,6 +5,7 @@
 
 import { stat } from 'node:fs/promises';
 import { extname, resolve } from 'node:path';
+import { throwUnreadable } from '../../../graph/files/unreadable.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
 import { type LeftOut, StagedGraph, stagingFiles } from '../../library/imports/staged-graph.ts';
@@ -108,10 +109,7 @@ async function openFile(
       hint: 'stemma ingest reads lists, and the exports of Web of Science and Scopus with their references.',
     });
   }
-  const { size, mtimeMs } = await stat(path).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
-    throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
-  });
+  const { size, mtimeMs } = await stat(path).catch((cause) => throwUnreadable(path, cause));
   return {
     stamp: JSON.stringify([resolve(path), size, mtimeMs, name, reversed, slice?.key]),
     read: () => reader(path, onWarning),

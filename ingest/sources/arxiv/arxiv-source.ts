@@ -12,12 +12,10 @@ import { entriesByIds, idsInBatch } from './requests.ts';
 export class ArxivSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['arxiv'],
-    knowsNames: false,
     titleSearch: false,
     references: false,
     needsNetwork: true,
     asked: 'without-record',
-    concurrency: 1,
   };
 
   protected override readonly lookUpMethod: LookUpMethod = {

@@ -2,7 +2,8 @@
 import { XMLParser } from 'fast-xml-parser';
 import { z } from 'zod';
 import { parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { mapEach, sourceRecord } from '../shared/mapped-record.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
@@ -13,9 +14,9 @@ import {
   preciseDate,
   toAuthor,
 } from '../shared/record-parts.ts';
-import { list, number, record, text } from '../shared/tolerant.ts';
+import { list, number, object, text } from '../shared/tolerant.ts';
 
-export const sourceName = 'arxiv';
+const sourceName = 'arxiv';
 
 // Texts stay texts (a title may be "1984"), attributes stand beside them, and entities of others are never expanded.
 const parser = new XMLParser({
@@ -44,15 +45,13 @@ const entry = z.looseObject({
 });
 
 const feed = z.looseObject({
-  feed: record({ entry: list(z.unknown()), 'opensearch:totalResults': z.union([number, element]).catch(null) }),
+  feed: object({ entry: list(z.unknown()), 'opensearch:totalResults': z.union([number, element]).catch(null) }),
 });
 
 /** @param xml a feed; an error feed has no entries of papers */
 export function mapFeed(xml: string, context: MappingContext): Mapped<MappedRecord> {
-  const drops: Drop[] = [];
-  if (isErrorFeed(xml)) return { items: [], drops };
-  const entries = parseFeed(xml)?.entry ?? [];
-  return { items: entries.flatMap((value) => mapEntry(value, context, drops) ?? []), drops };
+  const entries = isErrorFeed(xml) ? [] : (parseFeed(xml)?.entry ?? []);
+  return mapEach(entries, entry, (data, drops) => mapEntry(data, context, drops));
 }
 
 /** Errors come as a feed with one entry, often with status 200. */
@@ -74,10 +73,7 @@ function parseFeed(xml: string) {
   }
 }
 
-function mapEntry(value: unknown, context: MappingContext, drops: Drop[]): MappedRecord | null {
-  const parsed = entry.safeParse(value);
-  if (!parsed.success) return dropped(drops, '?', 'not-an-object');
-  const { data } = parsed;
+function mapEntry(data: z.output<typeof entry>, context: MappingContext, drops: Drop[]): MappedRecord | null {
   const id = parseArxivId(data.id ?? '');
   if (id === null) return dropped(drops, data.id ?? '?', 'no-id');
   const title = plainText(data.title);
@@ -85,26 +81,18 @@ function mapEntry(value: unknown, context: MappingContext, drops: Drop[]): Mappe
   // The first version's date, also when a later version was asked for.
   const year = plausibleYear(Number(data.published?.slice(0, 4)), context);
   const doi = publishedDoi(data['arxiv:doi']);
-  return {
-    record: {
-      key: `${sourceName}:${id}`,
-      source: sourceName,
-      title,
-      authors: data.author.flatMap(({ name }) => toAuthor(plainText(name))),
-      year,
-      publishedOn: preciseDate(data.published, year),
-      venue: null,
-      type: 'article',
-      abstract: plainText(data.summary),
-      identifiers: { ...(doi === null ? {} : { doi }), arxiv: id },
-      url: data.link.find((link) => link['@title'] === 'pdf')?.['@href'] ?? `https://arxiv.org/abs/${id}`,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: 'unknown',
-      reportedReferenceCount: null,
-      ...(isWithdrawn(data['arxiv:comment'], data.summary) ? { retracted: true as const } : {}),
-    },
-  };
+  const record = sourceRecord(sourceName, id, {
+    title,
+    authors: data.author.flatMap(({ name }) => toAuthor(plainText(name))),
+    year,
+    publishedOn: preciseDate(data.published, year),
+    type: 'article',
+    abstract: plainText(data.summary),
+    identifiers: { ...(doi === null ? {} : { doi }), arxiv: id },
+    url: data.link.find((link) => link['@title'] === 'pdf')?.['@href'] ?? `https://arxiv.org/abs/${id}`,
+    ...(isWithdrawn(data['arxiv:comment'], data.summary) ? { retracted: true as const } : {}),
+  });
+  return { record };
 }
 
 /** A withdrawn paper keeps its entry; the authors' comment or what stands in place of the abstract says so. */

@@ -1,5 +1,6 @@
 /** One line of a bibliography file: a paper with its printed reference list, as `data/README.md` describes it. */
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifiersOfDoi, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { asObject, isObject, type JsonObject, withoutEmpty } from '../../../graph/model/objects.ts';
 import { paperTypes } from '../../../graph/model/paper.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import { readInfluence, readNotes, readVenue } from './line-notes.ts';
@@ -14,38 +15,20 @@ export interface BibliographyPaper {
   readonly links: readonly string[];
 }
 
-interface Line extends Readonly<Record<string, unknown>> {
-  readonly key?: unknown;
-  readonly title?: unknown;
-  readonly authors?: unknown;
-  readonly year?: unknown;
-  readonly venue?: unknown;
-  readonly type?: unknown;
-  readonly doi?: unknown;
-  readonly identifiers?: unknown;
-  readonly shortNames?: unknown;
-  readonly links?: unknown;
-  readonly url?: unknown;
-  readonly provenance?: unknown;
-  readonly referencesComplete?: unknown;
-  readonly references?: unknown;
-}
-
 /**
- * @param value a parsed JSON line
+ * @param line a parsed JSON line
  * @param source the source's name; keys become `source:key`
  * @returns the paper, or what is wrong with the line, as words to stand after "line N: "
  */
-export function readBibliographyLine(value: unknown, source: string): BibliographyPaper | string {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'expected a JSON object';
-  const line = value as Line;
+export function readBibliographyLine(line: unknown, source: string): BibliographyPaper | string {
+  if (!isObject(line)) return 'expected a JSON object';
   const title = text(line.title);
   if (title === null) return 'expected "title" to be a non-empty string';
   const identifiers = readIdentifiers(line.identifiers, line.doi);
   const native = text(line.key) ?? Object.values(identifiers)[0];
   if (native === undefined) return 'expected "key" (any unique name), or an identifier to take in its place';
   const key = `${source}:${native}`;
-  const given = line.references === undefined || line.references === null ? null : line.references;
+  const given = line.references ?? null;
   if (given !== null && !Array.isArray(given)) return 'expected "references" to be a list';
   const count = (given ?? []).filter(saysSomething).length;
   let references: readonly SourceReference[] | undefined;
@@ -57,7 +40,7 @@ export function readBibliographyLine(value: unknown, source: string): Bibliograp
       authors: texts(line.authors).map((name) => ({ name })),
       publishedOn: null,
       ...readVersion(line),
-      ...(line.doiVersion instanceof Object ? { doiVersion: readVersion(line.doiVersion as Line) } : {}),
+      ...(isObject(line.doiVersion) ? { doiVersion: readVersion(line.doiVersion) } : {}),
       abstract: null,
       identifiers,
       url: text(line.url),
@@ -82,7 +65,7 @@ export function readBibliographyLine(value: unknown, source: string): Bibliograp
   };
 }
 
-function readVersion(line: Line): NonNullable<SourceRecord['doiVersion']> {
+function readVersion(line: JsonObject): NonNullable<SourceRecord['doiVersion']> {
   return {
     year: year(line.year),
     ...readVenue(line),
@@ -92,8 +75,8 @@ function readVersion(line: Line): NonNullable<SourceRecord['doiVersion']> {
 
 /** A reference is an object with `raw` or `title`, or just the printed string; anything else says nothing and is left out. */
 function saysSomething(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return text(value) !== null;
-  const { raw, title, authors, venue, year } = value as Record<string, unknown>;
+  if (!isObject(value)) return text(value) !== null;
+  const { raw, title, authors, venue, year } = value;
   return [raw, title, venue].some((each) => text(each) !== null) || texts(authors).length > 0 || Boolean(year);
 }
 
@@ -119,22 +102,10 @@ function readReference(value: unknown, record: string, order: number): SourceRef
 }
 
 function readIdentifiers(value: unknown, doiText: unknown): Identifiers {
-  const given = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;
-  const doi = parseDoi(text(given.doi) ?? text(doiText) ?? '');
-  const arxiv = parseArxivId(text(given.arxiv) ?? '') ?? arxivOfDoi(doi);
-  const plain = ['openalex', 's2', 'dblp', 'acm', 'pmid'].flatMap((scheme) => {
-    const id = text(given[scheme]);
-    return id === null ? [] : [[scheme, id] as const];
-  });
-  const isArxivDoi = arxivOfDoi(doi) !== null;
+  const given = asObject(value);
+  const plain = ['openalex', 's2', 'dblp', 'acm', 'pmid'].map((scheme) => [scheme, text(given[scheme])]);
   return {
-    ...(doi === null || isArxivDoi ? {} : { doi }),
-    ...(arxiv === null ? {} : { arxiv }),
-    ...Object.fromEntries(plain),
+    ...identifiersOfDoi(parseDoi(text(given.doi) ?? text(doiText) ?? '')),
+    ...withoutEmpty({ arxiv: parseArxivId(text(given.arxiv) ?? ''), ...Object.fromEntries(plain) }),
   };
-}
-
-function arxivOfDoi(doi: string | null): string | null {
-  const id = /^10\.48550\/arxiv\.(.+)$/.exec(doi ?? '');
-  return id === null ? null : parseArxivId(id[1]!);
 }

@@ -1,5 +1,6 @@
 /** A bibliography file as a source: looked up by identifier, link, short name and title, all in memory. */
 import { readFile } from 'node:fs/promises';
+import { throwUnreadable } from '../../../graph/files/unreadable.ts';
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { fold } from '../../../graph/model/folding.ts';
 import { addTo } from '../../../graph/model/group-by.ts';
@@ -28,17 +29,20 @@ export async function openBibliography(
 ): Promise<BibliographySource> {
   const papers: BibliographyPaper[] = [];
   const keys = new Map<string, number>();
-  for (const { number, text } of await linesOf(path)) {
-    const paper = readBibliographyLine(parseLine(text, path, number), options.name);
-    if (typeof paper === 'string') throw new StemmaError('bad-input', `${path}, line ${number}: ${paper}.`);
+  const content = await readFile(path, 'utf8').catch((cause) => throwUnreadable(path, cause));
+  for (const [at, text] of content
+    .replace(/^\uFEFF/, '')
+    .split(/\r?\n/)
+    .entries()) {
+    if (text.trim() === '') continue;
+    const place = `${path}, line ${at + 1}`;
+    const line = parseLine(text, place, 'Expected JSON Lines: one paper as a JSON object on each line.');
+    const paper = readBibliographyLine(line, options.name);
+    if (typeof paper === 'string') throw new StemmaError('bad-input', `${place}: ${paper}.`);
     const former = keys.get(paper.record.key);
-    if (former !== undefined) {
-      throw new StemmaError(
-        'bad-input',
-        `${path}, line ${number}: the key of line ${former} again. Keys must be unique.`,
-      );
-    }
-    keys.set(paper.record.key, number);
+    if (former !== undefined)
+      throw new StemmaError('bad-input', `${place}: the key of line ${former} again. Keys must be unique.`);
+    keys.set(paper.record.key, at + 1);
     papers.push(paper);
   }
   return bibliographyOf(papers, options);
@@ -62,7 +66,6 @@ export function bibliographyOf(
       titleSearch: true,
       references: true,
       needsNetwork: false,
-      concurrency: Number.POSITIVE_INFINITY,
     },
     lookUp: async (keys) => new Map(keys.flatMap((key) => (known.has(key) ? [[key, known.get(key)!] as const] : []))),
     searchTitle: async ({ title }, limit) => index.byTitle(title, limit).map((number) => named[number]!.record),
@@ -90,25 +93,11 @@ function keyIndex(papers: readonly BibliographyPaper[]): Map<LookUpKey, SourceRe
   return index;
 }
 
-function parseLine(text: string, path: string, number: number): unknown {
+/** Parses a line of a JSON Lines file. @param hint says what the file should hold */
+export function parseLine(text: string, place: string, hint: string): unknown {
   try {
     return JSON.parse(text);
   } catch (cause) {
-    throw new StemmaError('bad-input', `${path}, line ${number}: not JSON (${(cause as Error).message}).`, {
-      hint: 'Expected JSON Lines: one paper as a JSON object on each line.',
-      cause,
-    });
-  }
-}
-
-async function linesOf(path: string): Promise<{ number: number; text: string }[]> {
-  try {
-    const lines = (await readFile(path, 'utf8')).replace(/^\uFEFF/, '').split(/\r?\n/);
-    return lines.map((text, at) => ({ number: at + 1, text })).filter(({ text }) => text.trim() !== '');
-  } catch (cause) {
-    const code = (cause as NodeJS.ErrnoException).code;
-    if (code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
-    if (code === 'EISDIR') throw new StemmaError('bad-input', `${path} is a folder; expected a file.`, { cause });
-    throw new StemmaError('bad-input', `${path} cannot be read (${code ?? (cause as Error).message}).`, { cause });
+    throw new StemmaError('bad-input', `${place}: not JSON (${(cause as Error).message}).`, { hint, cause });
   }
 }

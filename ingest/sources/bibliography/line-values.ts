@@ -17,11 +17,3 @@ export function year(value: unknown): number | null {
 export function count(value: unknown, least: number): number | null {
   return Number.isSafeInteger(value) && (value as number) >= least ? (value as number) : null;
 }
-
-/** The members that are known; undefined when none is. */
-export function knownOnly<T extends object>(members: { readonly [K in keyof T]: T[K] | null }): T | undefined {
-  const known = Object.entries(members).filter(
-    ([, value]) => value !== null && !(Array.isArray(value) && value.length === 0),
-  );
-  return known.length === 0 ? undefined : (Object.fromEntries(known) as T);
-}

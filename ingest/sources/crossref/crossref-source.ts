@@ -20,13 +20,11 @@ export class CrossrefSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi'],
     registers: ['doi'],
-    knowsNames: false,
     titleSearch: true,
     references: true,
     needsNetwork: true,
     searchOrder: 1,
     topicOrder: 3,
-    concurrency: 3,
   };
 
   protected override readonly lookUpMethod: LookUpMethod = {
@@ -48,13 +46,7 @@ export class CrossrefSource extends ApiSource {
     },
   };
 
-  override async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
-    const answer = await this.ask('search', [query.title], this.searchRequest(query, limit), signal);
-    if (answer?.status !== 200) return [];
-    const { items, drops } = mapWorks(answer.content, this.context);
-    this.note(drops);
-    return items.map((item) => this.remember(item));
-  }
+  protected override readonly mapSearch = mapWorks;
 
   /** Its search is made for whole citations. */
   searchCitation(citation: string, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
@@ -62,7 +54,7 @@ export class CrossrefSource extends ApiSource {
   }
 
   searchTopic(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null> {
-    return this.topicPages(query, mapWorks, signal);
+    return this.topicPages(query, signal);
   }
 
   protected override topicRequests(query: TopicQuery): ApiRequest[] {

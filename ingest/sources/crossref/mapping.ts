@@ -1,9 +1,11 @@
 /** Crossref's works as records, with their reference lists as the publishers deposited them. Pure. */
 import { z } from 'zod';
 import { parseDoi, parseIdentifier } from '../../../graph/model/identifiers.ts';
-import type { Author, PaperType, ReferencesStatus } from '../../../graph/model/paper.ts';
+import { withoutEmpty } from '../../../graph/model/objects.ts';
+import type { PaperType } from '../../../graph/model/paper.ts';
 import type { SourceReference } from '../../evidence.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { listStatus, mapEach, sourceRecord } from '../shared/mapped-record.ts';
 import { plainAbstract, plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
@@ -17,11 +19,11 @@ import {
   toAuthor,
   yearInText,
 } from '../shared/record-parts.ts';
-import { list, listOrNothing, number, record, text } from '../shared/tolerant.ts';
+import { list, number, object, text } from '../shared/tolerant.ts';
 
-export const sourceName = 'crossref';
+const sourceName = 'crossref';
 
-const date = record({ 'date-parts': list(list(number)) });
+const date = object({ 'date-parts': list(list(number)) });
 
 const reference = z.looseObject({
   key: text,
@@ -49,84 +51,68 @@ const work = z.looseObject({
   'published-online': date,
   posted: date,
   'container-title': list(z.string()),
-  event: record({ name: text }),
+  event: object({ name: text }),
   type: text,
   subtype: text,
   abstract: text,
-  reference: listOrNothing(reference),
+  reference: list(reference),
   'reference-count': number,
   'references-count': number,
   publisher: text,
   volume: text,
   issue: text,
   page: text,
-  relation: record({ 'is-preprint-of': related, 'has-preprint': related }),
+  relation: object({ 'is-preprint-of': related, 'has-preprint': related }),
   'updated-by': list(z.looseObject({ type: text })),
 });
 
 type Work = z.output<typeof work>;
 
-/** What a publisher registers of a work that no longer stands; corrections and new versions are others. */
-const retractions: ReadonlySet<string> = new Set(['retraction', 'withdrawal', 'removal']);
-
-function isRetraction({ type }: { readonly type?: string | null | undefined }): boolean {
-  return type != null && retractions.has(type);
-}
+/** The types of update after which a work no longer stands. Corrections and new versions are not among them. */
+const retractions: ReadonlySet<unknown> = new Set(['retraction', 'withdrawal', 'removal']);
 
 /** @param content the answer to a single work, or to a list of works */
 export function mapWorks(content: unknown, context: MappingContext): Mapped<MappedRecord> {
   const { message } = (content ?? {}) as { message?: { items?: unknown } | null };
-  const items: MappedRecord[] = [];
-  const drops: Drop[] = [];
-  for (const value of Array.isArray(message?.items) ? message.items : [message]) {
-    const mapped = mapWork(value, context, drops);
-    if (mapped !== null) items.push(mapped);
-  }
-  return { items, drops };
+  const works = Array.isArray(message?.items) ? message.items : [message];
+  return mapEach(works, work, (data, drops) => mapWork(data, context, drops));
 }
 
-function mapWork(value: unknown, context: MappingContext, drops: Drop[]): MappedRecord | null {
-  const parsed = work.safeParse(value);
-  if (!parsed.success) return dropped(drops, '?', 'not-an-object');
-  const { data } = parsed;
+function mapWork(data: Work, context: MappingContext, drops: Drop[]): MappedRecord | null {
   const doi = parseDoi(data.DOI ?? '');
   if (doi === null) return dropped(drops, data.DOI ?? '?', 'no-id');
   if (notWorks.has(data.type ?? '')) return dropped(drops, doi, 'not-a-work');
   const title = titleOf(data);
   if (title === null) return dropped(drops, doi, 'no-title');
   const key = `${sourceName}:${doi}`;
-  const references = data.reference === null ? null : mapReferences(data.reference, key, context, drops);
+  const references = data.reference.flatMap(
+    (entry, at) =>
+      mapReference(entry, key, at + 1, context) ??
+      dropped(drops, `${key}#${entry.key ?? at + 1}`, 'empty-reference') ??
+      [],
+  );
   const count = data['reference-count'] ?? data['references-count'] ?? null;
-  const { year, publishedOn } = dateOf(data, context);
-  return {
-    record: {
-      key,
-      source: sourceName,
-      title,
-      authors: data.author.flatMap(authorOf),
-      year,
-      publishedOn,
-      venue: plainText(data['container-title'][0]) ?? plainText(data.event?.name),
-      type: types[data.type ?? ''] ?? 'document',
-      abstract: plainAbstract(data.abstract),
-      identifiers: identifiersOf({ doi }),
-      ...versionsOf(data),
-      url: null,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: statusOf(references, count),
-      reportedReferenceCount: count === null || count === 0 ? null : count,
-      ...(data['updated-by'].some(isRetraction) ? { retracted: true as const } : {}),
-      ...printDetails({
-        volume: data.volume,
-        issue: data.issue,
-        pages: data.page,
-        publisher: plainText(data.publisher),
-      }),
-    },
-    // Absence means that nobody deposited a list, not that there is none.
-    references: references ?? [],
-  };
+  const record = sourceRecord(sourceName, doi, {
+    title,
+    authors: data.author.flatMap(({ given, family, suffix, name, ORCID }) =>
+      statedAuthor({ given, family, suffix, literal: name }, ORCID),
+    ),
+    ...dateOf(data, context),
+    venue: plainText(data['container-title'][0]) ?? plainText(data.event?.name),
+    type: types[data.type ?? ''] ?? 'document',
+    abstract: plainAbstract(data.abstract),
+    identifiers: identifiersOf({ doi }),
+    ...versionsOf(data),
+    ...listStatus(references.length, count),
+    ...(data['updated-by'].some(({ type }) => retractions.has(type)) ? { retracted: true as const } : {}),
+    ...printDetails({
+      volume: data.volume,
+      issue: data.issue,
+      pages: data.page,
+      publisher: plainText(data.publisher),
+    }),
+  });
+  return { record, references };
 }
 
 /** Its preprints, or the paper that it became. A preprint of several papers is none of them. */
@@ -136,8 +122,8 @@ function versionsOf({ relation }: Work): { aliases?: string[] } {
     return new Set(named.flatMap(({ id }) => parseIdentifier(id ?? '') ?? []));
   };
   const published = keysOf(relation?.['is-preprint-of']);
-  const aliases = [...(published.size === 1 ? published : []), ...keysOf(relation?.['has-preprint'])].sort();
-  return aliases.length === 0 ? {} : { aliases };
+  const aliases = [...(published.size === 1 ? published : []), ...keysOf(relation?.['has-preprint'])];
+  return withoutEmpty({ aliases: aliases.sort() });
 }
 
 /** The title with its subtitle, unless the title already holds it. */
@@ -146,10 +132,6 @@ function titleOf({ title, subtitle }: Work): string | null {
   const rest = plainText(subtitle[0]);
   if (main === null || rest === null || main.toLowerCase().includes(rest.toLowerCase())) return main;
   return `${main.replace(/[:.\s]+$/, '')}: ${rest}`;
-}
-
-function authorOf({ given, family, name, suffix, ORCID }: Work['author'][number]): Author[] {
-  return statedAuthor({ given, family, suffix, literal: name }, ORCID);
 }
 
 /** `issued` is the earliest of the others; `created` is when the DOI was registered, decades late for old papers. */
@@ -168,26 +150,6 @@ function dateOf(data: Work, context: MappingContext): { year: number | null; pub
 
 function isWithin(part: number | null | undefined, most: number): boolean {
   return typeof part === 'number' && part >= 1 && part <= most;
-}
-
-function statusOf(references: readonly SourceReference[] | null, count: number | null): ReferencesStatus {
-  if (references === null || references.length === 0) return count === 0 ? 'none-reported' : 'unknown';
-  return count !== null && count > references.length ? 'partial' : 'known';
-}
-
-function mapReferences(
-  entries: readonly z.output<typeof reference>[],
-  key: string,
-  context: MappingContext,
-  drops: Drop[],
-): SourceReference[] {
-  const references: SourceReference[] = [];
-  entries.forEach((entry, at) => {
-    const mapped = mapReference(entry, key, at + 1, context);
-    if (mapped === null) drops.push({ what: `${key}#${entry.key ?? at + 1}`, reason: 'empty-reference' });
-    else references.push(mapped);
-  });
-  return references;
 }
 
 /** A DOI, a printed string, or fields: any of them, and often only one. */

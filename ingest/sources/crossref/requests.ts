@@ -33,22 +33,12 @@ const fields = [
 
 /** One work; `select` is a 400 here. */
 export function workByDoi(doi: string): ApiRequest {
-  return { kind: 'single', path: `/works/${encodeURIComponent(doi)}`, expects: 'json' };
+  return { kind: 'single', path: `/works/${encodeURIComponent(doi)}` };
 }
 
 /** @param dois at most `doisInBatch`, each of which `fitsFilter` */
 export function worksByDois(dois: readonly string[]): ApiRequest {
-  return {
-    kind: 'list',
-    path: '/works',
-    expects: 'json',
-    query: [
-      ['filter', dois.map((doi) => `doi:${doi}`).join(',')],
-      ['rows', String(dois.length)],
-      ['select', fields],
-    ],
-    isAnswer: hasItems,
-  };
+  return list(['filter', dois.map((doi) => `doi:${doi}`).join(',')], dois.length);
 }
 
 /** A comma would end the value, and one malformed DOI fails the whole batch. */
@@ -59,17 +49,12 @@ export function fitsFilter(doi: string): boolean {
 /** A whole citation as one string finds best. */
 export function worksByCitation({ title, authors, year }: TitleQuery, limit: number): ApiRequest {
   const words = [title, authors[0] ?? '', year ?? ''].join(' ').replace(/\s+/g, ' ').trim().slice(0, 400);
-  return {
-    kind: 'list',
-    path: '/works',
-    expects: 'json',
-    query: [
-      ['query.bibliographic', words],
-      ['rows', String(limit)],
-      ['select', fields],
-    ],
-    isAnswer: hasItems,
-  };
+  return list(['query.bibliographic', words], limit);
+}
+
+function list(choice: readonly [string, string], rows: number): ApiRequest {
+  const query = [choice, ['rows', String(rows)], ['select', fields]] as const;
+  return { kind: 'list', path: '/works', query, isAnswer: hasItems };
 }
 
 /** A page without items although some are counted is none. */

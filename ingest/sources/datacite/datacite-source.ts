@@ -11,12 +11,10 @@ export class DataCiteSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi', 'arxiv'],
     registers: ['arxiv', 'doi'],
-    knowsNames: false,
     titleSearch: false,
     references: true,
     needsNetwork: true,
     asked: 'without-record',
-    concurrency: 2,
   };
 
   protected override readonly lookUpMethod: LookUpMethod = {

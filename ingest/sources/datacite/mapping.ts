@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { parseDoi } from '../../../graph/model/identifiers.ts';
 import type { Author, PaperType } from '../../../graph/model/paper.ts';
 import type { SourceReference } from '../../evidence.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { bareReference, mapEach, sourceRecord } from '../shared/mapped-record.ts';
 import { plainAbstract, plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
@@ -17,11 +18,11 @@ import {
   printDetails,
   statedAuthor,
 } from '../shared/record-parts.ts';
-import { list, number, record, text } from '../shared/tolerant.ts';
+import { list, number, object, text } from '../shared/tolerant.ts';
 
-export const sourceName = 'datacite';
+const sourceName = 'datacite';
 
-const attributes = record({
+const attributes = object({
   doi: text,
   titles: list(z.looseObject({ title: text, titleType: text })),
   creators: list(
@@ -38,10 +39,10 @@ const attributes = record({
     .union([z.string(), z.looseObject({ name: text }).transform(({ name }) => name)])
     .nullish()
     .catch(null),
-  container: record({ title: text, volume: text, issue: text, firstPage: text, lastPage: text }),
+  container: object({ title: text, volume: text, issue: text, firstPage: text, lastPage: text }),
   publicationYear: number,
   dates: list(z.looseObject({ date: text, dateType: text })),
-  types: record({ resourceTypeGeneral: text, bibtex: text }),
+  types: object({ resourceTypeGeneral: text, bibtex: text }),
   relatedIdentifiers: list(z.looseObject({ relationType: text, relatedIdentifier: text, relatedIdentifierType: text })),
   descriptions: list(z.looseObject({ description: text, descriptionType: text })),
   url: text,
@@ -54,48 +55,40 @@ type Attributes = NonNullable<z.output<typeof attributes>>;
 /** @param content the answer to one DOI, or to a list */
 export function mapDois(content: unknown, context: MappingContext): Mapped<MappedRecord> {
   const { data } = (content ?? {}) as { data?: unknown };
-  const drops: Drop[] = [];
-  const items = (Array.isArray(data) ? data : [data]).flatMap((value) => mapDoi(value, context, drops) ?? []);
-  return { items, drops };
+  return mapEach(Array.isArray(data) ? data : [data], doiRecord, (one, drops) => mapDoi(one, context, drops));
 }
 
-function mapDoi(value: unknown, context: MappingContext, drops: Drop[]): MappedRecord | null {
-  const parsed = doiRecord.safeParse(value);
-  const data = parsed.success ? parsed.data.attributes : null;
-  if (!parsed.success || data === null || data === undefined) return dropped(drops, '?', 'not-an-object');
-  const doi = parseDoi(data.doi ?? parsed.data.id ?? '');
+function mapDoi(
+  { id, attributes: data }: z.output<typeof doiRecord>,
+  context: MappingContext,
+  drops: Drop[],
+): MappedRecord | null {
+  if (data == null) return dropped(drops, '?', 'not-an-object');
+  const doi = parseDoi(data.doi ?? id ?? '');
   if (doi === null) return dropped(drops, '?', 'no-id');
   const title = titleOf(data);
   if (title === null) return dropped(drops, doi, 'no-title');
-  const key = `${sourceName}:${doi}`;
-  const references = mapReferences(data, key);
+  const references = mapReferences(data, `${sourceName}:${doi}`);
   const year = plausibleYear(data.publicationYear, context);
-  return {
-    record: {
-      key,
-      source: sourceName,
-      title,
-      authors: data.creators.flatMap(authorOf),
-      year,
-      publishedOn: dateOf(data, year),
-      venue: plainText(data.container?.title),
-      type: types[data.types?.resourceTypeGeneral ?? ''] ?? bibtexTypes[data.types?.bibtex ?? ''] ?? 'document',
-      abstract: plainAbstract(
-        data.descriptions.find(({ descriptionType }) => descriptionType === 'Abstract')?.description,
-      ),
-      identifiers: { ...published(data, doi), ...identifiersOf({ doi }) },
-      url: data.url ?? null,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: references.length > 0 ? 'partial' : 'unknown',
-      reportedReferenceCount: null,
-      ...printDetails({
-        ...{ volume: data.container?.volume, issue: data.container?.issue, publisher: plainText(data.publisher) },
-        pages: pageRange(data.container?.firstPage, data.container?.lastPage),
-      }),
-    },
-    references,
-  };
+  const record = sourceRecord(sourceName, doi, {
+    title,
+    authors: data.creators.flatMap(authorOf),
+    year,
+    publishedOn: dateOf(data, year),
+    venue: plainText(data.container?.title),
+    type: types[data.types?.resourceTypeGeneral ?? ''] ?? bibtexTypes[data.types?.bibtex ?? ''] ?? 'document',
+    abstract: plainAbstract(
+      data.descriptions.find(({ descriptionType }) => descriptionType === 'Abstract')?.description,
+    ),
+    identifiers: { ...published(data, doi), ...identifiersOf({ doi }) },
+    url: data.url ?? null,
+    referencesStatus: references.length > 0 ? 'partial' : 'unknown',
+    ...printDetails({
+      ...{ volume: data.container?.volume, issue: data.container?.issue, publisher: plainText(data.publisher) },
+      pages: pageRange(data.container?.firstPage, data.container?.lastPage),
+    }),
+  });
+  return { record, references };
 }
 
 /** The main title is the one without a type; the others are translations and subtitles. */
@@ -143,16 +136,7 @@ function mapReferences({ relatedIdentifiers }: Attributes, record: string): Sour
     const isUsable = (isArxiv || relatedIdentifierType === 'DOI') && Object.keys(identifiers).length > 0;
     return isUsable ? [{ identifiers, raw: relatedIdentifier! }] : [];
   });
-  return cited.map(({ identifiers, raw }, at) => ({
-    record,
-    order: at + 1,
-    raw,
-    title: null,
-    authors: [],
-    year: null,
-    venue: null,
-    identifiers,
-  }));
+  return cited.map(({ identifiers, raw }, at) => bareReference(record, at + 1, raw, identifiers));
 }
 
 const types: Readonly<Record<string, PaperType>> = {

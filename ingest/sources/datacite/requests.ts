@@ -4,7 +4,7 @@ import type { ApiRequest } from '../http/api-request.ts';
 export const doisInBatch = 50;
 
 export function doiRecord(doi: string): ApiRequest {
-  return { kind: 'request', path: `/dois/${encodeURIComponent(doi.toLowerCase())}`, expects: 'json' };
+  return { kind: 'request', path: `/dois/${encodeURIComponent(doi.toLowerCase())}` };
 }
 
 /** @param dois at most `doisInBatch`, without commas */
@@ -12,7 +12,6 @@ export function doiRecords(dois: readonly string[]): ApiRequest {
   return {
     kind: 'request',
     path: '/dois',
-    expects: 'json',
     query: [
       ['ids', dois.map((doi) => doi.toLowerCase()).join(',')],
       ['page[size]', String(dois.length)],

@@ -12,25 +12,18 @@ const hits = 30;
 export class DblpSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: [],
-    knowsNames: false,
     titleSearch: true,
     references: false,
     needsNetwork: true,
     searchOrder: 4,
-    concurrency: 1,
   };
 
+  protected override readonly mapSearch = mapHits;
+
   override async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
-    const request = this.searchRequest(query);
-    const answer = request === null ? null : await this.ask('search', [query.title], request, signal);
-    if (answer?.status !== 200) return [];
-    const { items, drops } = mapHits(answer.content, this.context);
-    this.note(drops);
     const isPreprint = ({ type }: SourceRecord) => Number(type === 'article');
-    return items
-      .map((item) => this.remember(item))
-      .sort((a, b) => isPreprint(a) - isPreprint(b))
-      .slice(0, limit);
+    const found = await super.searchTitle(query, limit, signal);
+    return found.toSorted((a, b) => isPreprint(a) - isPreprint(b)).slice(0, limit);
   }
 
   protected override searchRequest(query: TitleQuery): ApiRequest | null {

@@ -18,7 +18,6 @@ export function publicationsByTitle({ title, authors }: TitleQuery, limit: numbe
   return {
     kind: 'request',
     path: '/search/publ/api',
-    expects: 'json',
     query: [
       ['q', [...words, ...surname].join(' ')],
       ['format', 'json'],

@@ -69,17 +69,6 @@ function removeOld(folder: string, before: number): void {
   }
 }
 
-/** A cache that lasts as long as the process. */
-export function memoryCache(): AnswerCache {
-  const answers = new Map<string, CachedAnswer>();
-  return {
-    read: async (source, key) => answers.get(`${source}/${key}`),
-    write: async (source, key, answer) => {
-      answers.set(`${source}/${key}`, answer);
-    },
-  };
-}
-
 function asAnswer(value: unknown): CachedAnswer | undefined {
   const { status, fetchedAt, body } = value as Partial<CachedAnswer>;
   if (typeof status !== 'number' || typeof fetchedAt !== 'number' || typeof body !== 'string') return undefined;

@@ -2,6 +2,8 @@
  * Asks one host, politely: from the cache when it can, else in its lane, again when that may help, and not at all while the
  * host is parked. What comes back is an answer with a status; what could not be had is a `SourceFailure`.
  */
+
+import type { Budgets } from '../budget.ts';
 import { contentOf } from './answer-content.ts';
 import { failureIn } from './answer-failure.ts';
 import { statedBudget, statedLimits } from './answer-headers.ts';
@@ -12,14 +14,13 @@ import { type FailureReason, isSourceFailure, isTransient, SourceFailure } from 
 import { type Answer, type CacheOptions, HostCache } from './host-cache.ts';
 import { type HostPolicy, usualRetry } from './host-policy.ts';
 import { Lane } from './lane.ts';
-import type { Spending } from './spending.ts';
 import type { Transport, WireAnswer } from './transport.ts';
 
 export type { Answer };
 
 export interface ClientOptions extends CacheOptions {
   readonly transport: Transport;
-  readonly spending: Spending;
+  readonly spending: Budgets;
   readonly userAgent: string;
   /** A request that the API never answers with 404. It is sent once, if the first answer of a run is a 404. */
   readonly probe?: ApiRequest;

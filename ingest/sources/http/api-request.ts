@@ -11,7 +11,8 @@ export interface ApiRequest {
   readonly query?: readonly (readonly [name: string, value: string])[];
   /** JSON to POST; GET without. */
   readonly body?: unknown;
-  readonly expects: 'json' | 'xml';
+  /** JSON unless given. */
+  readonly expects?: 'json' | 'xml';
   /** What it costs of the host's daily budget. */
   readonly cost?: number;
   /** It is not sent if fewer credits than these would be left. */
@@ -60,7 +61,7 @@ export function wireRequest(
   const { name, baseUrl, identity, timeoutMs } = policy;
   const body = request.body === undefined ? undefined : JSON.stringify(request.body);
   const headers: Record<string, string> = {
-    accept: request.expects === 'json' ? 'application/json' : 'application/atom+xml, application/xml, text/xml',
+    accept: request.expects === 'xml' ? 'application/atom+xml, application/xml, text/xml' : 'application/json',
     'user-agent': userAgent,
     ...(body === undefined ? {} : { 'content-type': 'application/json' }),
     ...identity?.headers,

@@ -23,8 +23,6 @@ export interface HostPolicy {
   readonly identity?: HostIdentity;
   /** A status besides 401 and 403 with which the host refuses the caller. */
   readonly refusesWith?: number;
-  /** Share of the limit in the host's headers that is used. Default 5/6. */
-  readonly headroom?: number;
 }
 
 export interface RetryPolicy {

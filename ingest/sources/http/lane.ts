@@ -11,6 +11,9 @@ import type { HostPolicy } from './host-policy.ts';
 /** A departure that is late by less does not move the timetable, in milliseconds: timers' delays do not add up. */
 const timerDelayMs = 25;
 
+/** The share of a host's stated rate limit that is used. */
+const headroom = 5 / 6;
+
 interface Kind {
   readonly departures: PQueue;
   spacingMs: number;
@@ -21,14 +24,12 @@ interface Kind {
 
 export class Lane {
   readonly #clock: Clock;
-  readonly #headroom: number;
   readonly #places: PQueue;
   readonly #kinds: ReadonlyMap<string, Kind>;
   #notBefore = 0;
 
-  constructor(policy: Pick<HostPolicy, 'concurrency' | 'kinds' | 'headroom'>, clock: Clock) {
+  constructor(policy: Pick<HostPolicy, 'concurrency' | 'kinds'>, clock: Clock) {
     this.#clock = clock;
-    this.#headroom = policy.headroom ?? 5 / 6;
     this.#places = new PQueue({ concurrency: policy.concurrency });
     this.#kinds = new Map(
       Object.entries(policy.kinds).map(([name, { perSecond, slowerPerSecond = perSecond }]) => [
@@ -76,13 +77,8 @@ export class Lane {
   /** What the host says of its limits holds from now on. */
   obey(kindName: string, { perSecond, concurrency }: StatedLimits): void {
     const kind = this.#kinds.get(kindName);
-    if (kind !== undefined && perSecond !== undefined) kind.spacingMs = 1000 / (perSecond * this.#headroom);
+    if (kind !== undefined && perSecond !== undefined) kind.spacingMs = 1000 / (perSecond * headroom);
     if (concurrency !== undefined) this.#places.concurrency = concurrency;
-  }
-
-  /** Milliseconds between departures of a kind at present. */
-  spacing(kindName: string): number {
-    return this.#kinds.get(kindName)?.spacingMs ?? 0;
   }
 
   async #pace(kind: Kind, signal: AbortSignal | undefined, throwIfParked: () => void): Promise<void> {

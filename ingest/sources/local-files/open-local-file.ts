@@ -5,12 +5,19 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { createGunzip } from 'node:zlib';
-import { StemmaError } from '../../../graph/model/errors.ts';
+import { throwUnreadable } from '../../../graph/files/unreadable.ts';
 import { authorNames, type SourceReference } from '../../evidence.ts';
-import { type BibliographySource, bibliographyOf, openBibliography } from '../bibliography/bibliography-source.ts';
+import {
+  type BibliographySource,
+  bibliographyOf,
+  openBibliography,
+  parseLine,
+} from '../bibliography/bibliography-source.ts';
 import { mapWorks } from '../openalex/mapping.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
 import { papersOf, readText, referenceFormat } from './reference-file.ts';
+
+const snapshotHint = "Expected a part of OpenAlex's snapshot: one work as a JSON object on each line, compressed.";
 
 /**
  * @param options.name the source's name; works of a snapshot keep OpenAlex's keys, so that they are the same records
@@ -24,7 +31,7 @@ export async function openLocalFile(
   const { thisYear = new Date().getUTCFullYear() } = options;
   const works: MappedRecord[] = [];
   for await (const { number, text } of linesOf(path)) {
-    works.push(...mapWorks(parseLine(text, path, number), { thisYear }).items);
+    works.push(...mapWorks(parseLine(text, `${path}, line ${number}`, snapshotHint), { thisYear }).items);
   }
   const byKey = new Map(works.map((work) => [work.record.key, work]));
   const papers = [...byKey.values()].map(({ record, references = [] }) => ({
@@ -58,17 +65,6 @@ function named(entry: SourceReference, byKey: ReadonlyMap<string, MappedRecord>)
   return [{ ...entry, raw, title, authors, year, venue }];
 }
 
-function parseLine(text: string, path: string, number: number): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (cause) {
-    throw new StemmaError('bad-input', `${path}, line ${number}: not JSON (${(cause as Error).message}).`, {
-      hint: "Expected a part of OpenAlex's snapshot: one work as a JSON object on each line, compressed.",
-      cause,
-    });
-  }
-}
-
 async function* linesOf(path: string): AsyncGenerator<{ number: number; text: string }> {
   const file = createReadStream(path);
   const unpacked = createGunzip();
@@ -80,9 +76,6 @@ async function* linesOf(path: string): AsyncGenerator<{ number: number; text: st
       if (text.trim() !== '') yield { number, text };
     }
   } catch (cause) {
-    if (cause instanceof StemmaError) throw cause;
-    const { code, message } = cause as NodeJS.ErrnoException;
-    if (code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
-    throw new StemmaError('bad-input', `${path} cannot be read (${code ?? message}).`, { cause });
+    throwUnreadable(path, cause);
   }
 }

@@ -1,11 +1,12 @@
 /** Entries of a bibliography in a reference manager's format, as papers: what they are, without reference lists. */
 import { readFile } from 'node:fs/promises';
-import { StemmaError } from '../../../graph/model/errors.ts';
+import { throwUnreadable } from '../../../graph/files/unreadable.ts';
 import { decodeText } from '../../read/entry/decode-text.ts';
 import type { ReadItem } from '../../read/entry/read-item.ts';
 import type { ListFormat } from '../../read/formats.ts';
 import { readListText } from '../../read/read-list-text.ts';
 import type { BibliographyPaper } from '../bibliography/bibliography-line.ts';
+import { sourceRecord } from '../shared/mapped-record.ts';
 
 /**
  * The format that a file's name and first sign tell: `.json` holds CSL-JSON when it is a list, JSON Lines otherwise.
@@ -21,10 +22,7 @@ export function referenceFormat(path: string, text: string): ListFormat | null {
 
 /** @throws StemmaError `not-found`, `bad-input`, `too-large` */
 export async function readText(path: string): Promise<string> {
-  const bytes = await readFile(path).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === 'ENOENT') throw new StemmaError('not-found', `There is no file ${path}.`, { cause });
-    throw new StemmaError('bad-input', `${path} cannot be read (${cause.code ?? cause.message}).`, { cause });
-  });
+  const bytes = await readFile(path).catch((cause) => throwUnreadable(path, cause));
   return decodeText(bytes, path).text;
 }
 
@@ -51,17 +49,6 @@ function paperOf({ key, mentions, links }: ReadItem, source: string): Bibliograp
   const described = mentions[0]?.record;
   if (described === undefined || described.title === '') return null;
   const { doi, arxiv } = described.identifiers;
-  return {
-    record: {
-      ...described,
-      key: `${source}:${doi ?? arxiv ?? key}`,
-      source,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: 'unknown',
-      reportedReferenceCount: null,
-    },
-    references: [],
-    links: links.map(({ url }) => url),
-  };
+  const record = sourceRecord(source, doi ?? arxiv ?? key, described);
+  return { record, references: [], links: links.map(({ url }) => url) };
 }

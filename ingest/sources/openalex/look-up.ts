@@ -1,6 +1,7 @@
 /** The two ways to look a work up at OpenAlex: by an identifier, and by the URL of a copy. */
 
 import { chunks } from '../../../graph/model/arrays.ts';
+import { schemeOf } from '../../../graph/model/identifiers.ts';
 import type { LookUpKey } from '../look-up-key.ts';
 import { idIn } from '../shared/api-source.ts';
 import type { BatchMethod, LookUpMethod } from '../shared/fetch-works.ts';
@@ -68,7 +69,7 @@ function groupByField(keys: readonly LookUpKey[]): LookUpKey[][] {
 
 /** The field and value under which OpenAlex may know a key. */
 function termOf(key: LookUpKey): { readonly field: string; readonly value: string } {
-  const [field, value] = [key.slice(0, key.indexOf(':')), idIn(key)];
+  const [field, value] = [schemeOf(key), idIn(key)];
   if (field === 'arxiv') return { field: 'doi', value: doiOfArxivId(value) };
   return field === 'acl' ? { field: 'doi', value: `10.18653/v1/${value.toLowerCase()}` } : { field, value };
 }

@@ -1,9 +1,12 @@
 /** OpenAlex's works as records. Pure; every field may be null. */
 import { z } from 'zod';
+import { firstOfEach } from '../../../graph/model/arrays.ts';
 import { type Identifiers, parseArxivId } from '../../../graph/model/identifiers.ts';
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import type { PaperType, ReaderNotes } from '../../../graph/model/paper.ts';
 import type { SourceRecord } from '../../evidence.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { bareReference, mapEach, sourceRecord } from '../shared/mapped-record.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
   citationCount,
@@ -19,18 +22,18 @@ import {
   printDetails,
   toAuthor,
 } from '../shared/record-parts.ts';
-import { list, listOrNothing, number, record, text } from '../shared/tolerant.ts';
+import { flag, list, listOrNothing, number, object, text } from '../shared/tolerant.ts';
 
-export const sourceName = 'openalex';
+const sourceName = 'openalex';
 
 /** The record to which deleted works were pointed: hundreds of thousands of unrelated papers "cite" it. */
 export const sink = 'W4285719527';
 
-const location = record({
+const location = object({
   id: text,
   landing_page_url: text,
   pdf_url: text,
-  source: record({ display_name: text, type: text, host_organization_name: text }),
+  source: object({ display_name: text, type: text, host_organization_name: text }),
   raw_source_name: text,
 });
 
@@ -42,19 +45,19 @@ const work = z.looseObject({
   publication_year: number,
   publication_date: text,
   type: text,
-  ids: record({ pmid: text, pmcid: text }),
-  authorships: list(z.looseObject({ author: record({ display_name: text, orcid: text }), raw_author_name: text })),
+  ids: object({ pmid: text, pmcid: text }),
+  authorships: list(z.looseObject({ author: object({ display_name: text, orcid: text }), raw_author_name: text })),
   primary_location: location,
   best_oa_location: location,
-  locations: list(z.looseObject({ id: text, landing_page_url: text, pdf_url: text, source: record({ type: text }) })),
+  locations: list(z.looseObject({ id: text, landing_page_url: text, pdf_url: text, source: object({ type: text }) })),
   abstract_inverted_index: z.record(z.string(), z.array(z.number())).nullish().catch(null),
   referenced_works: listOrNothing(z.string()),
   referenced_works_count: number,
   cited_by_count: number,
-  is_retracted: z.boolean().nullish().catch(null),
-  is_pulled: z.boolean().nullish().catch(null),
-  biblio: record({ volume: text, issue: text, first_page: text, last_page: text }),
-  primary_topic: record({ display_name: text }),
+  is_retracted: flag,
+  is_pulled: flag,
+  biblio: object({ volume: text, issue: text, first_page: text, last_page: text }),
+  primary_topic: object({ display_name: text }),
   keywords: list(z.looseObject({ display_name: text, score: number })),
 });
 
@@ -63,32 +66,20 @@ type Work = z.output<typeof work>;
 /** @param content the answer to a single work, or to a list of works */
 export function mapWorks(content: unknown, context: MappingContext): Mapped<MappedRecord> {
   const { results } = (content ?? {}) as { results?: unknown };
-  const items: MappedRecord[] = [];
-  const drops: Drop[] = [];
-  for (const value of Array.isArray(results) ? results : [content]) {
-    const mapped = mapWork(value, context, drops);
-    if (mapped !== null) items.push(mapped);
-  }
-  return { items, drops };
+  return mapEach(Array.isArray(results) ? results : [content], work, (data, drops) => mapWork(data, context, drops));
 }
 
-function mapWork(value: unknown, context: MappingContext, drops: Drop[]): MappedRecord | null {
-  const parsed = work.safeParse(value);
-  if (!parsed.success) return dropped(drops, '?', 'not-an-object');
-  const { data } = parsed;
+function mapWork(data: Work, context: MappingContext, drops: Drop[]): MappedRecord | null {
   const id = workId(data.id);
   if (id === null) return dropped(drops, data.doi ?? '?', 'no-id');
   if (id === sink) return dropped(drops, id, 'sink');
   const title = plainText(data.title ?? data.display_name);
   if (title === null) return dropped(drops, id, 'no-title');
-  const key = `${sourceName}:${id}`;
   const references = citedIds(data, drops);
   const year = plausibleYear(data.publication_year, context);
   // The first of January is what is written when only the year is known.
   const date = data.publication_date?.endsWith('-01-01') === true ? null : preciseDate(data.publication_date, year);
-  const record: SourceRecord = {
-    key,
-    source: sourceName,
+  const record = sourceRecord(sourceName, id, {
     title,
     authors: data.authorships.flatMap(({ author, raw_author_name }) =>
       toAuthor(printedName(author?.display_name, raw_author_name), author?.orcid),
@@ -100,8 +91,6 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
     abstract: abstractOf(data.abstract_inverted_index),
     identifiers: identifiersOfWork(data, id),
     url: data.best_oa_location?.pdf_url ?? data.best_oa_location?.landing_page_url ?? null,
-    shortNames: [],
-    provenance: null,
     referencesStatus: references === null ? 'unknown' : references.length > 0 ? 'known' : 'none-reported',
     reportedReferenceCount:
       references === null || references.length === 0 ? null : (data.referenced_works_count ?? null),
@@ -110,7 +99,7 @@ function mapWork(value: unknown, context: MappingContext, drops: Drop[]): Mapped
     ...copiesOf(data),
     ...printOf(data),
     ...topicsOf(data),
-  };
+  });
   return references === null ? { record } : withReferences(record, references.join(' '));
 }
 
@@ -136,16 +125,8 @@ function withReferences(record: SourceRecord, ids: string): MappedRecord {
   return {
     record,
     get references() {
-      return (ids === '' ? [] : ids.split(' ')).map((id, at) => ({
-        record: record.key,
-        order: at + 1,
-        raw: `https://openalex.org/${id}`,
-        title: null,
-        authors: [],
-        year: null,
-        venue: null,
-        identifiers: { openalex: id },
-      }));
+      const cited = ids === '' ? [] : ids.split(' ');
+      return cited.map((id, at) => bareReference(record.key, at + 1, `https://openalex.org/${id}`, { openalex: id }));
     },
   };
 }
@@ -159,9 +140,7 @@ function identifiersOfWork(data: Work, id: string): Identifiers {
   return {
     ...identifiersOf({ doi: data.doi, arxiv: arxivId(data) }),
     openalex: id,
-    ...(openreview === undefined ? {} : { openreview }),
-    ...(pmid === undefined ? {} : { pmid }),
-    ...(pmcid === undefined ? {} : { pmcid: `PMC${pmcid}` }),
+    ...withoutEmpty({ openreview, pmid, pmcid: pmcid && `PMC${pmcid}` }),
   };
 }
 
@@ -190,8 +169,7 @@ function abstractOf(index: Record<string, number[]> | null | undefined): string 
 function copiesOf({ locations, best_oa_location: best }: Work): Pick<SourceRecord, 'copies'> {
   const isRepository = ({ source }: Work['locations'][number]): number => Number(source?.type === 'repository');
   const urls = locations.toSorted((a, b) => isRepository(b) - isRepository(a)).flatMap(({ pdf_url }) => pdf_url ?? []);
-  const copies = [...new Set(urls)].filter((url) => url !== best?.pdf_url);
-  return copies.length === 0 ? {} : { copies };
+  return withoutEmpty({ copies: [...new Set(urls)].filter((url) => url !== best?.pdf_url) });
 }
 
 function printOf({ biblio, primary_location: place }: Work) {
@@ -207,8 +185,7 @@ function printOf({ biblio, primary_location: place }: Work) {
 function topicsOf({ primary_topic: topic, keywords }: Work): { notes?: ReaderNotes } {
   const ranked = [...keywords].sort((a, b) => (b.score ?? 0) - (a.score ?? 0));
   const names = [topic, ...ranked].flatMap((one) => plainText(one?.display_name) ?? []);
-  const folded = names.map((name) => name.toLowerCase());
-  const topics = names.filter((_, at) => folded.indexOf(folded[at]!) === at);
+  const topics = firstOfEach(names, (name) => name.toLowerCase());
   return topics.length === 0 ? {} : { notes: { topics } };
 }
 

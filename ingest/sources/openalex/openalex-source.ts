@@ -18,7 +18,6 @@ export class OpenAlexSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi', 'arxiv', 'openalex', 'pmid', 'acl', 'openreview'],
     needsChecking: true,
-    knowsNames: false,
     titleSearch: true,
     references: true,
     citations: true,
@@ -27,24 +26,16 @@ export class OpenAlexSource extends ApiSource {
     searchOrder: 2,
     topicOrder: 1,
     searchesForAllWords: true,
-    concurrency: 4,
   };
 
   protected override readonly lookUpMethod = byIdentifier(() => this.client.remainingBudget() !== 0);
   /** Credits that searches leave. */
   #reserve = 0;
 
-  override async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
-    const request = this.searchRequest(query, limit);
-    const answer = request === null ? null : await this.ask('search', [query.title], request, signal);
-    if (answer?.status !== 200) return [];
-    const { items, drops } = mapWorks(answer.content, this.context);
-    this.note(drops);
-    return items.map((item) => this.remember(item));
-  }
+  protected override readonly mapSearch = mapWorks;
 
   searchTopic(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null> {
-    return this.topicPages(query, mapWorks, signal);
+    return this.topicPages(query, signal);
   }
 
   protected override topicRequests(query: TopicQuery): ApiRequest[] {
@@ -62,10 +53,9 @@ export class OpenAlexSource extends ApiSource {
     const perPage = skip === undefined ? Math.min(100, limit) : 100;
     for (let page = 1; found.size < limit; page++) {
       const request = worksCiting(idIn(recordKey), page, perPage, options);
-      const answer = await this.ask('citations', [recordKey], request, signal);
-      if (answer === null || answer.status !== 200) break;
-      const { items, drops } = mapWorks(answer.content, this.context);
-      this.note(drops);
+      const citing = await this.ask('citations', recordKey, request, mapWorks, signal);
+      if (citing === null) break;
+      const { items, drops } = citing;
       for (const item of items) if (skip?.(item.record) !== true) found.set(item.record.key, this.remember(item));
       // Totals are not to be trusted: a page that is not full is the last.
       if (items.length + drops.length < perPage || page * perPage >= 10_000) break;

@@ -47,11 +47,12 @@ const withRetracted = ['include_pulled', 'true'] as const;
 
 /** @param id like `W123` or `pmid:123` */
 export function workById(id: string): ApiRequest {
-  return single(id);
+  const query = [wholeCorpus, ['select', fields]] as const;
+  return { kind: 'request', path: `/works/${id}`, query, cost: credits.single };
 }
 
 export function workByDoi(doi: string): ApiRequest {
-  return single(`doi:${doiInPath(doi)}`);
+  return workById(`doi:${doiInPath(doi)}`);
 }
 
 /** @param ids at most `idsInBatch`, like `W123` */
@@ -117,15 +118,7 @@ function searchText(terms: SearchTerms): string {
 }
 
 function search(query: readonly (readonly [string, string])[]): ApiRequest {
-  return {
-    kind: 'request',
-    path: '/works',
-    expects: 'json',
-    query: [...query, ['select', fields]],
-    cost: credits.search,
-    isSearch: true,
-    isAnswer: hasAnswered,
-  };
+  return { ...list(query, hasAnswered), cost: credits.search, isSearch: true };
 }
 
 /** What a search takes: wildcards, operators and phrases are 400s or mean something else. At most fifteen words. */
@@ -139,22 +132,11 @@ function searchWords(title: string): string {
     .join(' ');
 }
 
-function single(id: string): ApiRequest {
-  return {
-    kind: 'request',
-    path: `/works/${id}`,
-    expects: 'json',
-    query: [wholeCorpus, ['select', fields]],
-    cost: credits.single,
-  };
-}
-
 function list(query: readonly (readonly [string, string])[], isAnswer = isComplete): ApiRequest {
   const hasPage = query.some(([name]) => name === 'per_page');
   return {
     kind: 'request',
     path: '/works',
-    expects: 'json',
     query: [...query, ...(hasPage ? [] : [['per_page', '100'] as const]), ['select', fields]],
     cost: credits.list,
     isAnswer,

@@ -1,12 +1,15 @@
 /** OpenCitations' rows. Pure; all values are text, and several identifiers of one work stand in one value. */
 import { z } from 'zod';
 import { type Identifiers, parseDoi } from '../../../graph/model/identifiers.ts';
+import { asArray } from '../../../graph/model/objects.ts';
 import type { Author, PaperType } from '../../../graph/model/paper.ts';
 import type { SourceReference } from '../../evidence.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { bareReference, mapEach, sourceRecord } from '../shared/mapped-record.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
+  dropped,
   identifiersOf,
   type Mapped,
   type MappingContext,
@@ -16,7 +19,7 @@ import {
 } from '../shared/record-parts.ts';
 import { text } from '../shared/tolerant.ts';
 
-export const sourceName = 'opencitations';
+const sourceName = 'opencitations';
 
 const link = z.looseObject({ citing: text, cited: text });
 
@@ -24,81 +27,51 @@ const metadata = z.looseObject({ id: text, title: text, author: text, pub_date: 
 
 /** @param content rows of the Index, of which the cited side is a reference */
 export function mapReferences(content: unknown, record: string): Mapped<SourceReference> {
-  const drops: Drop[] = [];
-  const items = rows(content).flatMap((value, at): SourceReference[] => {
-    const parsed = link.safeParse(value);
-    const identifiers = parsed.success ? identifiersIn(parsed.data.cited) : {};
-    if (Object.keys(identifiers).length === 0) {
-      drops.push({ what: `${record}#${at + 1}`, reason: parsed.success ? 'no-id' : 'not-an-object' });
-      return [];
-    }
-    const raw = identifiers.doi === undefined ? linkTo(identifiers) : `https://doi.org/${identifiers.doi}`;
-    return [{ record, order: at + 1, raw, title: null, authors: [], year: null, venue: null, identifiers }];
+  return mapEach(asArray(content), link, ({ cited }, drops, at) => {
+    const identifiers = identifiersIn(cited);
+    if (Object.keys(identifiers).length === 0) return dropped(drops, `${record}#${at + 1}`, 'no-id');
+    return bareReference(record, at + 1, linkTo(identifiers), identifiers);
   });
-  return { items, drops };
 }
 
-function linkTo({ arxiv, pmid, acm }: Identifiers): string {
+function linkTo({ doi, arxiv, pmid, acm }: Identifiers): string {
+  if (doi !== undefined) return `https://doi.org/${doi}`;
   if (arxiv !== undefined) return `https://arxiv.org/abs/${arxiv}`;
   return pmid === undefined ? `https://dl.acm.org/doi/10.5555/${acm}` : `https://pubmed.ncbi.nlm.nih.gov/${pmid}/`;
 }
 
 /** @param content rows of the Index, of which the citing side is meant */
 export function mapCitingDois(content: unknown): Mapped<string> {
-  const drops: Drop[] = [];
-  const items = rows(content).flatMap((value, at) => {
-    const parsed = link.safeParse(value);
-    const doi = parsed.success ? identifiersIn(parsed.data.citing).doi : undefined;
-    if (doi === undefined) drops.push({ what: `#${at + 1}`, reason: parsed.success ? 'no-id' : 'not-an-object' });
-    return doi ?? [];
-  });
+  const { items, drops } = mapEach(
+    asArray(content),
+    link,
+    ({ citing }, drops, at) => identifiersIn(citing).doi ?? dropped(drops, `#${at + 1}`, 'no-id'),
+  );
   return { items: [...new Set(items)], drops };
 }
 
 /** @param content rows of Meta */
 export function mapMetadata(content: unknown, context: MappingContext): Mapped<MappedRecord> {
-  const drops: Drop[] = [];
-  const items = rows(content).flatMap((value) => {
-    const mapped = mapRow(value, context);
-    if ('reason' in mapped) drops.push(mapped);
-    return 'reason' in mapped ? [] : [mapped];
-  });
-  return { items, drops };
+  return mapEach(asArray(content), metadata, (data, drops) => mapRow(data, context, drops));
 }
 
-function mapRow(value: unknown, context: MappingContext): MappedRecord | Drop {
-  const parsed = metadata.safeParse(value);
-  if (!parsed.success) return { what: '?', reason: 'not-an-object' };
-  const { data } = parsed;
+function mapRow(data: z.output<typeof metadata>, context: MappingContext, drops: Drop[]): MappedRecord | null {
   const identifiers = identifiersIn(data.id);
   const native = identifiers.doi ?? identifiers.arxiv ?? identifiers.pmid;
-  if (native === undefined) return { what: data.id ?? '?', reason: 'no-id' };
+  if (native === undefined) return dropped(drops, data.id ?? '?', 'no-id');
   const title = plainText(data.title);
-  if (title === null) return { what: native, reason: 'no-title' };
+  if (title === null) return dropped(drops, native, 'no-title');
   const year = yearInText(data.pub_date?.slice(0, 4), context);
-  return {
-    record: {
-      key: `${sourceName}:${native}`,
-      source: sourceName,
-      title,
-      authors: authorsIn(data.author),
-      year,
-      publishedOn: preciseDate(data.pub_date, year),
-      venue: withoutIds(data.venue),
-      type: types[data.type ?? ''] ?? 'document',
-      abstract: null,
-      identifiers,
-      url: null,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: 'unknown',
-      reportedReferenceCount: null,
-    },
-  };
-}
-
-function rows(content: unknown): readonly unknown[] {
-  return Array.isArray(content) ? content : [];
+  const record = sourceRecord(sourceName, native, {
+    title,
+    authors: authorsIn(data.author),
+    year,
+    publishedOn: preciseDate(data.pub_date, year),
+    venue: withoutIds(data.venue),
+    type: types[data.type ?? ''] ?? 'document',
+    identifiers,
+  });
+  return { record };
 }
 
 /**

@@ -12,13 +12,11 @@ import { citationsOf, idsInBatch, metadataOf, referencesOf } from './requests.ts
 export class OpenCitationsSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi'],
-    knowsNames: false,
     titleSearch: false,
     references: true,
     citations: true,
     needsNetwork: true,
     asked: 'without-references',
-    concurrency: 2,
   };
 
   protected override readonly lookUpMethod: LookUpMethod = {
@@ -42,12 +40,9 @@ export class OpenCitationsSource extends ApiSource {
     signal?: AbortSignal,
     { skip }: CitingOptions = {},
   ): Promise<readonly SourceRecord[]> {
-    const answer = await this.ask('citations', [recordKey], citationsOf(idIn(recordKey)), signal);
-    if (answer?.status !== 200) return [];
-    const { items, drops } = mapCitingDois(answer.content);
-    this.note(drops);
+    const citing = await this.ask('citations', recordKey, citationsOf(idIn(recordKey)), mapCitingDois, signal);
     const found: SourceRecord[] = [];
-    for (const dois of chunks(items, idsInBatch)) {
+    for (const dois of chunks(citing?.items ?? [], idsInBatch)) {
       if (found.length >= limit) break;
       const records = await this.lookUp(
         dois.map((doi) => `doi:${doi}`),
@@ -67,18 +62,10 @@ export class OpenCitationsSource extends ApiSource {
   }
 
   protected override async fetchReferences(
-    records: readonly SourceRecord[],
+    { key, identifiers: { doi } }: SourceRecord,
     signal: AbortSignal | undefined,
-  ): Promise<void> {
-    await Promise.all(
-      records.map(async ({ key, identifiers }) => {
-        if (identifiers.doi === undefined) return;
-        const answer = await this.ask('references', [key], referencesOf(identifiers.doi), signal);
-        if (answer?.status !== 200) return;
-        const { items, drops } = mapReferences(answer.content, key);
-        this.note(drops);
-        this.rememberReferences(key, items);
-      }),
-    );
+  ) {
+    if (doi === undefined) return undefined;
+    return (await this.ask('references', key, referencesOf(doi), (rows) => mapReferences(rows, key), signal))?.items;
   }
 }

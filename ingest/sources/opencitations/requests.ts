@@ -16,9 +16,9 @@ export function citationsOf(doi: string): ApiRequest {
 /** @param dois at most `idsInBatch` */
 export function metadataOf(dois: readonly string[]): ApiRequest {
   const ids = dois.map((doi) => `doi:${doiInPath(doi)}`).join('__');
-  return { kind: 'request', path: `/meta/v1/metadata/${ids}`, expects: 'json', isAnswer: Array.isArray };
+  return { kind: 'request', path: `/meta/v1/metadata/${ids}`, isAnswer: Array.isArray };
 }
 
 function index(rest: string): ApiRequest {
-  return { kind: 'request', path: `/index/v2${rest}`, expects: 'json', isAnswer: Array.isArray };
+  return { kind: 'request', path: `/index/v2${rest}`, isAnswer: Array.isArray };
 }

@@ -2,10 +2,12 @@
 import { z } from 'zod';
 import type { Influence, Quote } from '../../../graph/model/citation.ts';
 import type { Identifiers } from '../../../graph/model/identifiers.ts';
-import type { PaperType, ReferencesStatus } from '../../../graph/model/paper.ts';
+import { asArray, asObject, withoutEmpty } from '../../../graph/model/objects.ts';
+import type { PaperType } from '../../../graph/model/paper.ts';
 import { chooseQuote } from '../../../graph/model/quote.ts';
 import type { SourceReference } from '../../evidence.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { listStatus, sourceRecord } from '../shared/mapped-record.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
   citationCount,
@@ -19,9 +21,9 @@ import {
   printDetails,
   toAuthor,
 } from '../shared/record-parts.ts';
-import { flag, list, listOrNothing, number, record, text } from '../shared/tolerant.ts';
+import { flag, list, listOrNothing, number, object, text } from '../shared/tolerant.ts';
 
-export const sourceName = 's2';
+const sourceName = 's2';
 
 const numberOrText = z
   .union([z.string(), z.number().transform(String)])
@@ -30,7 +32,7 @@ const numberOrText = z
 
 const cited = z.looseObject({
   paperId: text,
-  externalIds: record({
+  externalIds: object({
     DOI: text,
     ArXiv: text,
     DBLP: text,
@@ -47,12 +49,12 @@ const cited = z.looseObject({
 
 const paper = cited.extend({
   publicationDate: text,
-  journal: record({ name: text, volume: text, pages: text }),
-  publicationVenue: record({ name: text }),
+  journal: object({ name: text, volume: text, pages: text }),
+  publicationVenue: object({ name: text }),
   publicationTypes: list(z.string()),
   abstract: text,
-  tldr: record({ text }),
-  openAccessPdf: record({ url: text }),
+  tldr: object({ text }),
+  openAccessPdf: object({ url: text }),
   referenceCount: number,
   citationCount: number,
   references: listOrNothing(cited),
@@ -72,7 +74,7 @@ type Paper = z.output<typeof paper>;
 /** The answer to a batch: an array in the order of the ids, null for those that are not known. */
 export function mapBatch(content: unknown, context: MappingContext): Mapped<MappedRecord | null> {
   const drops: Drop[] = [];
-  const items = (Array.isArray(content) ? content : []).map((value) => {
+  const items = asArray(content).map((value) => {
     if (value === null) return dropped(drops, '?', 'placeholder');
     return mapPaper(value, context, drops);
   });
@@ -86,8 +88,7 @@ export function mapSingle(content: unknown, context: MappingContext): Mapped<Map
 
 /** The answer to a search; without a hit `data` is missing. */
 export function mapSearch(content: unknown, context: MappingContext): Mapped<MappedRecord> {
-  const { data } = (content ?? {}) as { data?: unknown };
-  return mapMany(Array.isArray(data) ? data : [], context);
+  return mapMany(asArray(asObject(content).data), context);
 }
 
 function mapMany(values: readonly unknown[], context: MappingContext): Mapped<MappedRecord> {
@@ -109,9 +110,9 @@ export function mapReferencePage(
   after: number,
   context: MappingContext,
 ): ReferencePage {
-  const { data, next } = (content ?? {}) as { data?: unknown; next?: unknown };
+  const { data, next } = asObject(content);
   const drops: Drop[] = [];
-  const items = (Array.isArray(data) ? data : []).flatMap((value, at) => {
+  const items = asArray(data).flatMap((value, at) => {
     const { data: entry } = row.safeParse(value);
     const reference = mapReference(entry?.citedPaper, recordKey, after + at + 1, context, drops);
     return reference === null ? [] : [{ ...reference, ...influenceIn(entry!) }];
@@ -122,15 +123,8 @@ export function mapReferencePage(
 /** Without a sentence from the paper's text the flag says nothing: the text was not read. */
 function influenceIn({ contexts, intents, isInfluential }: z.output<typeof row>): { influence?: Influence } {
   if (contexts.length === 0 && intents.length === 0 && isInfluential !== true) return {};
-  const quote = quoteAmong(contexts);
-  return {
-    influence: {
-      ...(contexts.length === 0 ? {} : { mentions: contexts.length }),
-      ...(intents.length === 0 ? {} : { intents: [...new Set(intents)].sort() }),
-      ...(typeof isInfluential === 'boolean' ? { influential: isInfluential } : {}),
-      ...(quote === undefined ? {} : { quote }),
-    },
-  };
+  const use = { mentions: contexts.length || null, intents: [...new Set(intents)].sort(), influential: isInfluential };
+  return { influence: withoutEmpty({ ...use, quote: quoteAmong(contexts) }) };
 }
 
 function quoteAmong(contexts: readonly string[]): Quote | undefined {
@@ -144,9 +138,9 @@ export interface CitationPage extends Mapped<MappedRecord & { readonly quote?: Q
 }
 
 export function mapCitationPage(content: unknown, context: MappingContext): CitationPage {
-  const { data, next } = (content ?? {}) as { data?: unknown; next?: unknown };
+  const { data, next } = asObject(content);
   const drops: Drop[] = [];
-  const items = (Array.isArray(data) ? data : []).flatMap((value) => {
+  const items = asArray(data).flatMap((value) => {
     const { citingPaper, contexts = [] } = citingRow.safeParse(value).data ?? {};
     const [mapped, quote] = [mapPaper(citingPaper, context, drops), quoteAmong(contexts)];
     return mapped === null ? [] : [quote === undefined ? mapped : { ...mapped, quote }];
@@ -161,34 +155,29 @@ function mapPaper(value: unknown, context: MappingContext, drops: Drop[]): Mappe
   const title = plainText(data.title);
   if (!data.paperId) return dropped(drops, title ?? '?', 'no-id');
   if (title === null) return dropped(drops, data.paperId, 'no-title');
-  const key = `${sourceName}:${data.paperId.toLowerCase()}`;
+  const id = data.paperId.toLowerCase();
+  const key = `${sourceName}:${id}`;
   const references = data.references?.flatMap((entry, at) => mapReference(entry, key, at + 1, context, drops) ?? []);
   const year = plausibleYear(data.year, context);
-  const count = data.referenceCount ?? null;
   const summary = plainText(data.tldr?.text);
-  return {
-    record: {
-      key,
-      source: sourceName,
-      title,
-      authors: data.authors.flatMap(({ name }) => toAuthor(name)),
-      year,
-      publishedOn: preciseDate(data.publicationDate, year),
-      venue: plainText(data.venue) ?? plainText(data.journal?.name) ?? plainText(data.publicationVenue?.name),
-      type: typeOf(data),
-      abstract: plainText(data.abstract),
-      identifiers: identifiersOfPaper(data),
-      url: data.openAccessPdf?.url || null,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: statusOf(references, count),
-      reportedReferenceCount: count === null || count === 0 ? null : count,
-      ...citationCount(data.citationCount),
-      ...printDetails({ volume: data.journal?.volume, pages: data.journal?.pages }),
-      ...(summary === null ? {} : { notes: { adds: summary, addsSource: 'Semantic Scholar' } }),
-    },
-    ...(references === undefined ? {} : { references }),
-  };
+  const record = sourceRecord(sourceName, id, {
+    title,
+    authors: data.authors.flatMap(({ name }) => toAuthor(name)),
+    year,
+    publishedOn: preciseDate(data.publicationDate, year),
+    venue: plainText(data.venue) ?? plainText(data.journal?.name) ?? plainText(data.publicationVenue?.name),
+    type: typeOf(data),
+    abstract: plainText(data.abstract),
+    identifiers: identifiersOfPaper(data),
+    url: data.openAccessPdf?.url || null,
+    ...listStatus(references?.length ?? 0, data.referenceCount ?? null),
+    // The list is null where the publisher does not allow it to be shown.
+    ...(references === undefined && { referencesStatus: 'unknown' }),
+    ...citationCount(data.citationCount),
+    ...printDetails({ volume: data.journal?.volume, pages: data.journal?.pages }),
+    ...(summary === null ? {} : { notes: { adds: summary, addsSource: 'Semantic Scholar' } }),
+  });
+  return { record, ...(references === undefined ? {} : { references }) };
 }
 
 /** About a third have no `paperId`, only what was printed. */
@@ -219,20 +208,15 @@ function identifiersOfPaper({ paperId, externalIds }: Cited): Identifiers {
   const pmcid = PubMedCentral?.replace(/^PMC/i, '');
   return {
     ...identifiersOf({ doi: DOI, arxiv: ArXiv }),
-    ...(paperId ? { s2: paperId.toLowerCase() } : {}),
-    ...(DBLP ? { dblp: DBLP } : {}),
-    ...(ACL ? { acl: ACL } : {}),
-    ...(PubMed ? { pmid: PubMed } : {}),
-    ...(pmcid ? { pmcid: `PMC${pmcid}` } : {}),
-    ...(CorpusId ? { corpusid: CorpusId } : {}),
+    ...withoutEmpty({
+      s2: paperId?.toLowerCase(),
+      dblp: DBLP,
+      acl: ACL,
+      pmid: PubMed,
+      pmcid: pmcid && `PMC${pmcid}`,
+      corpusid: CorpusId,
+    }),
   };
-}
-
-function statusOf(references: readonly SourceReference[] | undefined, count: number | null): ReferencesStatus {
-  // Null means that the publisher does not let the list be shown.
-  if (references === undefined) return 'unknown';
-  if (references.length === 0) return count === 0 ? 'none-reported' : 'unknown';
-  return count !== null && count > references.length ? 'partial' : 'known';
 }
 
 /** Nearly everything is also a `JournalArticle`, in any position, so the more specific type wins. */

@@ -38,13 +38,7 @@ export function summariesByIds(ids: readonly string[]): ApiRequest {
 }
 
 function batch(ids: readonly string[], fields: readonly string[]): ApiRequest {
-  return {
-    kind: 'request',
-    path: '/paper/batch',
-    expects: 'json',
-    query: [['fields', fields.join(',')]],
-    body: { ids },
-  };
+  return { kind: 'request', path: '/paper/batch', query: [['fields', fields.join(',')]], body: { ids } };
 }
 
 /** The one best match. */
@@ -67,7 +61,6 @@ function search(path: string, text: string, more: ApiRequest['query'] = []): Api
   return {
     kind: 'request',
     path,
-    expects: 'json',
     query: [['query', query], ['fields', [...ofPaper, 'abstract', 'openAccessPdf'].join(',')], ...more],
   };
 }
@@ -99,7 +92,6 @@ function neighbours(
   return {
     kind: 'request',
     path: `/paper/${paperId}/${which}`,
-    expects: 'json',
     query: [
       ['fields', fields.join(',')],
       ['offset', String(offset)],

@@ -3,8 +3,9 @@
  * `attribution` is said wherever they were used.
  */
 
-import { chunks } from '../../../graph/model/arrays.ts';
+import { chunks, firstOfEach } from '../../../graph/model/arrays.ts';
 import type { Quote } from '../../../graph/model/citation.ts';
+import { schemeOf } from '../../../graph/model/identifiers.ts';
 import { type Evidence, type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import type { LookUpKey } from '../look-up-key.ts';
@@ -34,7 +35,6 @@ const longestMs = 30_000;
 export class SemanticScholarSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi', 'arxiv', 's2', 'pmid', 'pmcid', 'acl', 'corpusid'],
-    knowsNames: false,
     titleSearch: true,
     references: true,
     citations: true,
@@ -42,26 +42,15 @@ export class SemanticScholarSource extends ApiSource {
     searchOrder: 3,
     topicOrder: 2,
     asked: 'without-references',
-    concurrency: 1,
   };
 
   protected override readonly lookUpMethod = lookUpBy(papersByIds);
   readonly #quotes = new Map<string, Quote>();
 
-  override async searchTitle(
-    query: TitleQuery,
-    _limit: number,
-    signal?: AbortSignal,
-  ): Promise<readonly SourceRecord[]> {
-    const answer = await this.ask('search', [query.title], this.searchRequest(query), signal);
-    if (answer?.status !== 200) return [];
-    const { items, drops } = mapSearch(answer.content, this.context);
-    this.note(drops);
-    return items.map((item) => this.remember(item));
-  }
+  protected override readonly mapSearch = mapSearch;
 
   searchTopic(query: TopicQuery, signal?: AbortSignal): Promise<readonly SourceRecord[] | null> {
-    return this.topicPages(query, mapSearch, signal);
+    return this.topicPages(query, signal);
   }
 
   protected override topicRequests(query: TopicQuery): ApiRequest[] {
@@ -77,10 +66,9 @@ export class SemanticScholarSource extends ApiSource {
     const found: SourceRecord[] = [];
     for (let offset: number | null = 0; offset !== null && offset < lastOffset && found.length < limit; ) {
       const request = citationsOf(idIn(recordKey), offset, skip === undefined ? Math.min(pageSize, limit) : pageSize);
-      const answer = await this.ask(forQuotes ? 'influence' : 'citations', [recordKey], request, signal);
-      if (answer?.status !== 200) break;
-      const { items, drops, next } = mapCitationPage(answer.content, this.context);
-      this.note(drops);
+      const page = await this.ask(forQuotes ? 'influence' : 'citations', recordKey, request, mapCitationPage, signal);
+      if (page === null) break;
+      const { items, next } = page;
       for (const { record, quote } of items.filter((item) => skip?.(item.record) !== true)) {
         found.push(record);
         if (quote !== undefined) this.#quotes.set(`${record.key} ${recordKey}`, quote);
@@ -105,7 +93,7 @@ export class SemanticScholarSource extends ApiSource {
     const references: SourceReference[] = [];
     for (const record of [...records.values()].slice(0, this.#listsInTime())) {
       const list = await this.#listOf(record, signal, 'influence');
-      if (list === null || list.length === 0) continue;
+      if (list === undefined || list.length === 0) continue;
       references.push(...list);
       records.set(record.key, { ...record, referencesStatus: 'known' });
     }
@@ -142,38 +130,28 @@ export class SemanticScholarSource extends ApiSource {
   }
 
   /** Lists of records that came by search, without references. */
-  protected override async fetchReferences(
-    records: readonly SourceRecord[],
-    signal: AbortSignal | undefined,
-  ): Promise<void> {
-    for (const record of records) {
-      const references = await this.#listOf(record, signal, 'references');
-      if (references === null) return;
-      this.rememberReferences(record.key, references);
-    }
+  protected override fetchReferences(record: SourceRecord, signal: AbortSignal | undefined) {
+    return this.#listOf(record, signal, 'references');
   }
 
-  /** The whole reference list; null when a page of it does not come. */
+  /** The whole reference list; undefined when a page of it does not come. */
   async #listOf(
     { key, reportedReferenceCount }: SourceRecord,
     signal: AbortSignal | undefined,
     operation: SourceOperation,
-  ): Promise<SourceReference[] | null> {
-    // Lines come twice at times, within a page or on the next.
-    const references = new Map<string, SourceReference>();
-    for (let offset: number | null = 0; offset !== null && offset < lastOffset; ) {
+  ): Promise<SourceReference[] | undefined> {
+    const references: SourceReference[] = [];
+    for (let offset = 0; offset < lastOffset; ) {
       const request = referencesOf(idIn(key), offset, reportedReferenceCount ?? 0);
-      const answer = await this.ask(operation, [key], request, signal);
-      if (answer?.status !== 200) return null;
-      const page = mapReferencePage(answer.content, key, offset, this.context);
-      this.note(page.drops);
-      for (const item of page.items) {
-        const name = item.identifiers.s2 ?? item.raw;
-        if (!references.has(name)) references.set(name, item);
-      }
-      offset = page.next !== null && page.next > offset ? page.next : null;
+      const map = (content: unknown) => mapReferencePage(content, key, offset, this.context);
+      const page = await this.ask(operation, key, request, map, signal);
+      if (page === null) return undefined;
+      references.push(...page.items);
+      if (page.next === null || page.next <= offset) break;
+      offset = page.next;
     }
-    return [...references.values()];
+    // The host sometimes sends a reference twice, within a page or on the next.
+    return firstOfEach(references, ({ identifiers, raw }) => identifiers.s2 ?? raw);
   }
 }
 
@@ -199,6 +177,6 @@ const prefixes: Readonly<Record<string, string>> = { s2: '', corpusid: 'CorpusId
 
 /** A key as the API spells it: `DOI:…`, `PMID:…`, and `PMCID:` with the number alone. */
 function paperId(key: LookUpKey): string {
-  const scheme = key.slice(0, key.indexOf(':'));
+  const scheme = schemeOf(key);
   return `${prefixes[scheme] ?? `${scheme.toUpperCase()}:`}${idIn(key).replace(/^PMC/, '')}`;
 }

@@ -4,9 +4,9 @@
  */
 
 import { addCount } from '../../../graph/model/group-by.ts';
-import { type IdScheme, identifierKeys, idSchemes } from '../../../graph/model/identifiers.ts';
+import { type IdScheme, identifierKeys, idSchemes, schemeOf } from '../../../graph/model/identifiers.ts';
 import { type SourceRecord, type SourceReference, withAliases } from '../../evidence.ts';
-import type { Answer, ApiClient } from '../http/api-client.ts';
+import type { ApiClient } from '../http/api-client.ts';
 import type { ApiRequest } from '../http/api-request.ts';
 import { isSourceFailure, type SourceFailure } from '../http/failure.ts';
 import type { LookUpKey } from '../look-up-key.ts';
@@ -22,12 +22,14 @@ import { type TopicQuery, topicPageSize } from '../topic-query.ts';
 import { type Fetching, fetchWorks, type LookUpMethod, lookUpRequests, type MappedRecord } from './fetch-works.ts';
 import type { Drop, Mapped, MappingContext } from './record-parts.ts';
 
-export type { MappedRecord };
+type Mapping<T> = (content: unknown, context: MappingContext) => T;
 
 export abstract class ApiSource implements MetadataSource {
   abstract readonly capabilities: SourceCapabilities;
   /** Absent when the source looks nothing up. */
   protected readonly lookUpMethod?: LookUpMethod;
+  /** Reads the answer to a search. Absent when the source does not search. */
+  protected readonly mapSearch?: Mapping<Mapped<MappedRecord>>;
   readonly planner: SourcePlanner;
   protected readonly client: ApiClient;
   protected readonly context: MappingContext;
@@ -76,12 +78,15 @@ export abstract class ApiSource implements MetadataSource {
     if (known !== undefined) return known;
     const record = this.#records.get(recordKey);
     if (record === undefined || !this.capabilities.references) return [];
-    await this.fetchReferences([record], signal);
+    const references = await this.fetchReferences?.(record, signal);
+    if (references !== undefined) this.#references.set(recordKey, { references });
     return this.#references.get(recordKey)?.references ?? [];
   }
 
-  async searchTitle(_query: TitleQuery, _limit: number, _signal?: AbortSignal): Promise<readonly SourceRecord[]> {
-    return [];
+  async searchTitle(query: TitleQuery, limit: number, signal?: AbortSignal): Promise<readonly SourceRecord[]> {
+    const request = this.searchRequest(query, limit);
+    const found = request && (await this.ask('search', query.title, request, this.mapSearch!, signal));
+    return found?.items.map((item) => this.remember(item)) ?? [];
   }
 
   problems(): readonly SourceProblem[] {
@@ -114,17 +119,12 @@ export abstract class ApiSource implements MetadataSource {
   }
 
   /** Sends the pages of a search by topic until one is short. Returns null when the first does not come. */
-  protected async topicPages(
-    query: TopicQuery,
-    map: (content: unknown, context: MappingContext) => Mapped<MappedRecord>,
-    signal: AbortSignal | undefined,
-  ): Promise<SourceRecord[] | null> {
+  protected async topicPages(query: TopicQuery, signal: AbortSignal | undefined): Promise<SourceRecord[] | null> {
     const records: SourceRecord[] = [];
     for (const [page, request] of this.topicRequests(query).entries()) {
-      const answer = await this.ask('search', [query.words], request, signal);
-      if (answer?.status !== 200) return page === 0 ? null : records;
-      const { items, drops } = map(answer.content, this.context);
-      this.note(drops);
+      const found = await this.ask('search', query.words, request, this.mapSearch!, signal);
+      if (found === null) return page === 0 ? null : records;
+      const { items, drops } = found;
       records.push(...items.map((item) => this.remember(item)));
       if (items.length + drops.length < topicPageSize) break;
     }
@@ -164,17 +164,19 @@ export abstract class ApiSource implements MetadataSource {
       context: this.context,
       isMinor: (key) => this.#minor.has(key),
       onWork: (work, key) => this.remember(work, key),
-      onDrops: (drops) => this.note(drops.filter(({ reason }) => reason !== 'placeholder')),
+      onDrops: (drops) => this.#note(drops.filter(({ reason }) => reason !== 'placeholder')),
       onFailure: (keys, failure) => this.#noteFailure(operation, keys, failure),
     };
   }
 
-  /** Asks for reference lists that did not come with their records. */
-  protected async fetchReferences(_records: readonly SourceRecord[], _signal: AbortSignal | undefined): Promise<void> {}
+  /** Requests a reference list that did not come with its record. Returns undefined if there is no answer. */
+  protected fetchReferences?(
+    record: SourceRecord,
+    signal: AbortSignal | undefined,
+  ): Promise<readonly SourceReference[] | undefined>;
 
   protected understands(key: LookUpKey): boolean {
-    const scheme = key.slice(0, key.indexOf(':'));
-    return (this.capabilities.identifiers as readonly string[]).includes(scheme);
+    return (this.capabilities.identifiers as readonly string[]).includes(schemeOf(key));
   }
 
   protected remembered(recordKey: string): SourceRecord | undefined {
@@ -187,27 +189,17 @@ export abstract class ApiSource implements MetadataSource {
 
   /** @param forKey the key that was asked for, which becomes an alias unless the record has it */
   protected remember(work: MappedRecord, forKey?: LookUpKey): SourceRecord {
-    const given = work.record;
-    const record = withAliases(given, [
-      ...(this.#records.get(given.key)?.aliases ?? []),
-      ...(forKey === undefined ? [] : [forKey]),
-    ]);
+    const asked = forKey === undefined ? [] : [forKey];
+    const record = withAliases(work.record, [...(this.#records.get(work.record.key)?.aliases ?? []), ...asked]);
     this.#records.set(record.key, record);
     if (work.references !== undefined) this.#references.set(record.key, work);
     // Not under the aliases that it came with: those are other versions, with records of their own.
-    for (const key of [...identifierKeys(record.identifiers), ...(forKey === undefined ? [] : [forKey])]) {
-      const known = this.#byKey.get(key);
-      if (known === undefined) this.#byKey.set(key, new Set([record.key]));
-      else known.add(record.key);
-    }
+    for (const key of [...identifierKeys(record.identifiers), ...asked])
+      this.#byKey.set(key, (this.#byKey.get(key) ?? new Set<string>()).add(record.key));
     return record;
   }
 
-  protected rememberReferences(recordKey: string, references: readonly SourceReference[]): void {
-    this.#references.set(recordKey, { references });
-  }
-
-  protected note(drops: readonly Drop[]): void {
+  #note(drops: readonly Drop[]): void {
     for (const { reason } of drops) addCount(this.#drops, reason);
   }
 
@@ -248,21 +240,22 @@ export abstract class ApiSource implements MetadataSource {
     };
   }
 
-  /** The answer, or null when there is none: then it is noted for whom it is missing. */
-  protected async ask(
+  /** Sends a request and maps its answer. Returns null if there is none; failures and dropped parts are noted for the report. */
+  protected async ask<T extends Mapped<unknown>>(
     operation: SourceOperation,
-    subjects: readonly string[],
+    subject: string,
     request: ApiRequest,
+    map: Mapping<T>,
     signal: AbortSignal | undefined,
-  ): Promise<Answer | null> {
+  ): Promise<T | null> {
     try {
-      const answer = await this.client.ask({ ...request, isOptional: operation === 'influence' }, signal);
-      if (answer.status !== 200 && answer.status !== 404)
-        this.note([{ what: subjects[0]!, reason: 'question-refused' }]);
-      return answer;
+      const { status, content } = await this.client.ask({ ...request, isOptional: operation === 'influence' }, signal);
+      const mapped = status === 200 ? map(content, this.context) : null;
+      if (status !== 404) this.#note(mapped?.drops ?? [{ what: subject, reason: 'question-refused' }]);
+      return mapped;
     } catch (error) {
       if (!isSourceFailure(error)) throw error;
-      this.#noteFailure(operation, subjects, error);
+      this.#noteFailure(operation, [subject], error);
       return null;
     }
   }

@@ -1,6 +1,7 @@
 /** Parts of a record that several APIs give in the same few spellings: identifiers, dates, names. Pure. */
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifiersOfDoi, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { type CslName, toAuthor as fromParts } from '../../../graph/model/name-parts.ts';
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import type { Author, PrintDetails } from '../../../graph/model/paper.ts';
 import { plainText } from './plain-text.ts';
 
@@ -48,20 +49,9 @@ export function identifiersOf(parts: {
   readonly doi?: string | null | undefined;
   readonly arxiv?: string | null | undefined;
 }): Identifiers {
-  const doi = parseDoi(parts.doi ?? '');
-  const arxivOfDoi = arxivIdOfDoi(doi);
-  const arxiv = parseArxivId(parts.arxiv ?? '') ?? arxivOfDoi;
   const acm = /^(?:https?:\/\/(?:dx\.)?doi\.org\/)?10\.5555\/([\w.]+)$/i.exec(parts.doi?.trim() ?? '')?.[1];
-  return {
-    ...(doi === null || arxivOfDoi !== null ? {} : { doi }),
-    ...(arxiv === null ? {} : { arxiv }),
-    ...(acm === undefined ? {} : { acm }),
-  };
-}
-
-export function arxivIdOfDoi(doi: string | null): string | null {
-  const match = /^10\.48550\/arxiv\.(.+)$/.exec(doi ?? '');
-  return match === null ? null : parseArxivId(match[1]!);
+  const arxiv = parseArxivId(parts.arxiv ?? '');
+  return { ...identifiersOfDoi(parseDoi(parts.doi ?? '')), ...withoutEmpty({ arxiv, acm }) };
 }
 
 /** The DOI under which DataCite has an arXiv paper. */
@@ -91,7 +81,7 @@ export function preciseDate(value: string | null | undefined, year: number | nul
 }
 
 /** `0000-0002-1825-0097` in any of its link forms. */
-export function orcidIn(value: string | null | undefined): string | null {
+function orcidIn(value: string | null | undefined): string | null {
   return /\d{4}-\d{4}-\d{4}-\d{3}[\dX]/i.exec(value ?? '')?.[0].toUpperCase() ?? null;
 }
 

@@ -41,6 +41,6 @@ export function listOrNothing<T extends z.ZodType>(element: T) {
     .transform((value) => (value === null || value === undefined ? null : present.parse(value)));
 }
 
-export function record<T extends z.ZodRawShape>(shape: T) {
+export function object<T extends z.ZodRawShape>(shape: T) {
   return z.looseObject(shape).nullish().catch(null);
 }

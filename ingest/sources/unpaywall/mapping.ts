@@ -2,10 +2,12 @@
 import { z } from 'zod';
 import { parseDoi } from '../../../graph/model/identifiers.ts';
 import type { Author, PaperType } from '../../../graph/model/paper.ts';
-import type { MappedRecord } from '../shared/api-source.ts';
+import type { MappedRecord } from '../shared/fetch-works.ts';
+import { mapEach, sourceRecord } from '../shared/mapped-record.ts';
 import { plainText } from '../shared/plain-text.ts';
 import {
   type Drop,
+  dropped,
   identifiersOf,
   type Mapped,
   type MappingContext,
@@ -13,11 +15,11 @@ import {
   preciseDate,
   statedAuthor,
 } from '../shared/record-parts.ts';
-import { list, number, record, text } from '../shared/tolerant.ts';
+import { list, number, object, text } from '../shared/tolerant.ts';
 
-export const sourceName = 'unpaywall';
+const sourceName = 'unpaywall';
 
-const copy = record({ url: text, url_for_pdf: text, url_for_landing_page: text });
+const copy = object({ url: text, url_for_pdf: text, url_for_landing_page: text });
 
 // Two generations of authors are in use.
 const author = z.looseObject({ raw_author_name: text, given: text, family: text, name: text });
@@ -34,39 +36,27 @@ const answer = z.looseObject({
 });
 
 export function mapAnswer(content: unknown, context: MappingContext): Mapped<MappedRecord> {
-  const mapped = map(content, context);
-  return 'reason' in mapped ? { items: [], drops: [mapped] } : { items: [mapped], drops: [] };
+  return mapEach([content], answer, (data, drops) => mapWork(data, context, drops));
 }
 
-function map(content: unknown, context: MappingContext): MappedRecord | Drop {
-  const parsed = answer.safeParse(content);
-  if (!parsed.success) return { what: '?', reason: 'not-an-object' };
-  const { data } = parsed;
+function mapWork(data: z.output<typeof answer>, context: MappingContext, drops: Drop[]): MappedRecord | null {
   const doi = parseDoi(data.doi ?? '');
-  if (doi === null) return { what: data.doi ?? '?', reason: 'no-id' };
+  if (doi === null) return dropped(drops, data.doi ?? '?', 'no-id');
   const title = plainText(data.title);
-  if (title === null) return { what: doi, reason: 'no-title' };
+  if (title === null) return dropped(drops, doi, 'no-title');
   const year = plausibleYear(data.year, context);
   const best = data.best_oa_location;
-  return {
-    record: {
-      key: `${sourceName}:${doi}`,
-      source: sourceName,
-      title,
-      authors: data.z_authors.flatMap(authorOf),
-      year,
-      publishedOn: preciseDate(data.published_date, year),
-      venue: plainText(data.journal_name),
-      type: types[data.genre ?? ''] ?? 'document',
-      abstract: null,
-      identifiers: identifiersOf({ doi }),
-      url: best?.url_for_pdf ?? best?.url ?? best?.url_for_landing_page ?? null,
-      shortNames: [],
-      provenance: null,
-      referencesStatus: 'unknown',
-      reportedReferenceCount: null,
-    },
-  };
+  const record = sourceRecord(sourceName, doi, {
+    title,
+    authors: data.z_authors.flatMap(authorOf),
+    year,
+    publishedOn: preciseDate(data.published_date, year),
+    venue: plainText(data.journal_name),
+    type: types[data.genre ?? ''] ?? 'document',
+    identifiers: identifiersOf({ doi }),
+    url: best?.url_for_pdf ?? best?.url ?? best?.url_for_landing_page ?? null,
+  });
+  return { record };
 }
 
 function authorOf({ raw_author_name, given, family, name }: z.output<typeof author>): Author[] {

@@ -6,7 +6,7 @@ export const unpaywall: SourceRegistration = {
   name: 'unpaywall',
   title: 'Unpaywall',
   baseUrl: 'https://api.unpaywall.org',
-  probe: { kind: 'request', path: '/', expects: 'json' },
+  probe: { kind: 'request', path: '/' },
   host: ({ mailto }) => ({
     concurrency: 1,
     kinds: { request: { perSecond: 1 } },

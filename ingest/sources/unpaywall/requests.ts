@@ -3,5 +3,5 @@ import type { ApiRequest } from '../http/api-request.ts';
 import { doiInPath } from '../shared/api-source.ts';
 
 export function openCopiesOf(doi: string): ApiRequest {
-  return { kind: 'request', path: `/v2/${doiInPath(doi)}`, expects: 'json' };
+  return { kind: 'request', path: `/v2/${doiInPath(doi)}` };
 }

@@ -7,11 +7,9 @@ import { openCopiesOf } from './requests.ts';
 export class UnpaywallSource extends ApiSource {
   readonly capabilities: SourceCapabilities = {
     identifiers: ['doi'],
-    knowsNames: false,
     titleSearch: false,
     references: false,
     needsNetwork: true,
-    concurrency: 1,
   };
 
   protected override readonly lookUpMethod: LookUpMethod = {

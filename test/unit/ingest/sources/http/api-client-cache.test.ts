@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { type AnswerCache, diskCache, memoryCache } from '../../../../../ingest/sources/http/answer-cache.ts';
+import { type AnswerCache, diskCache } from '../../../../../ingest/sources/http/answer-cache.ts';
 import { usualRetry } from '../../../../../ingest/sources/http/host-policy.ts';
+import { memoryCache } from '../../../../support/memory-cache.ts';
 import { clientOf, failureOf, numbered, one, secret, serverWith } from './client-of.ts';
 import { reply } from './nasty-server.ts';
 

@@ -1,12 +1,12 @@
 /** A client of a server that misbehaves on demand, on a clock that hurries; what it opens ends with its test. */
 import { expect, onTestFinished } from 'vitest';
-import { memoryCache } from '../../../../../ingest/sources/http/answer-cache.ts';
+import { Budgets } from '../../../../../ingest/sources/budget.ts';
 import { ApiClient, type ClientOptions } from '../../../../../ingest/sources/http/api-client.ts';
 import type { ApiRequest } from '../../../../../ingest/sources/http/api-request.ts';
 import { SourceFailure } from '../../../../../ingest/sources/http/failure.ts';
 import { type HostPolicy, usualBreaker, usualRetry } from '../../../../../ingest/sources/http/host-policy.ts';
-import { unlimited } from '../../../../../ingest/sources/http/spending.ts';
 import { networkTransport } from '../../../../../ingest/sources/http/transport.ts';
+import { memoryCache } from '../../../../support/memory-cache.ts';
 import { HurriedClock } from './hurried-clock.ts';
 import { type NastyServer, nastyServer, type Reply } from './nasty-server.ts';
 
@@ -34,7 +34,7 @@ export function clientOf(server: NastyServer, changes: Partial<HostPolicy> = {},
   };
   const client = new ApiClient(policy, {
     cache: memoryCache(),
-    spending: unlimited,
+    spending: new Budgets({}, null),
     userAgent: 'Stemma/test',
     random: () => 0.5,
     ...options,

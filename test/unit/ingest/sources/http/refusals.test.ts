@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Budgets } from '../../../../../ingest/sources/budget.ts';
-import { memoryCache } from '../../../../../ingest/sources/http/answer-cache.ts';
+import { memoryCache } from '../../../../support/memory-cache.ts';
 import { clientOf, failureOf, numbered, one, secret, serverWith } from './client-of.ts';
 import { reply } from './nasty-server.ts';
 

@@ -1,14 +1,14 @@
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { memoryCache } from '../../../../../ingest/sources/http/answer-cache.ts';
+import { Budgets } from '../../../../../ingest/sources/budget.ts';
 import { ApiClient } from '../../../../../ingest/sources/http/api-client.ts';
 import { SourceFailure } from '../../../../../ingest/sources/http/failure.ts';
 import { usualBreaker, usualRetry } from '../../../../../ingest/sources/http/host-policy.ts';
-import { unlimited } from '../../../../../ingest/sources/http/spending.ts';
 import { networkTransport } from '../../../../../ingest/sources/http/transport.ts';
 import { generatedCorpus } from '../../../../standin/corpus/generated.ts';
 import { type Standin, startStandin } from '../../../../standin/start-standin.ts';
+import { memoryCache } from '../../../../support/memory-cache.ts';
 import { mockNetwork } from '../../../../support/mock-network.ts';
 import { HurriedClock } from './hurried-clock.ts';
 import { type NastyServer, nastyServer, reply } from './nasty-server.ts';
@@ -29,7 +29,13 @@ function clientOf(baseUrl: string, network = mockNetwork()) {
       breaker: usualBreaker,
       identity: { headers: { authorization: `Bearer ${secret}` } },
     },
-    { clock, transport: clock.holding(transport), cache: memoryCache(), spending: unlimited, userAgent: 'Stemma/test' },
+    {
+      clock,
+      transport: clock.holding(transport),
+      cache: memoryCache(),
+      spending: new Budgets({}, null),
+      userAgent: 'Stemma/test',
+    },
   );
   return { client, close: () => transport.close() };
 }
