@@ -108,7 +108,6 @@ export const stemma = z
 
 export type StemmaAnswer = Answer<typeof stemma>;
 export type Theme = StemmaAnswer['themes'][number];
-export type StemmaPaper = StemmaAnswer['papers'][number];
 
 export const field = z
   .strictObject({

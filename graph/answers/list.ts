@@ -69,6 +69,11 @@ export const list = z
 
 export type ListAnswer = Omit<Answer<typeof list>, 'next'>;
 
+/** The ids of the papers that entries name, in their order. */
+export function idsIn({ items }: Pick<ListAnswer, 'items'>): string[] {
+  return items.flatMap(({ paper, papers = paper ? [paper] : [] }) => papers.map(({ id }) => id));
+}
+
 const side = z.strictObject({
   title: z.string(),
   papers: z.int(),

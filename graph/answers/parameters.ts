@@ -28,6 +28,9 @@ export const years = {
   to: wholeNumber(0, 9999).exactOptional().describe('Last year shown; does not stop the walk'),
 };
 
+export const listName = z.string().min(1).max(500).exactOptional();
+export const notIn = listName.describe('Leave out the papers of this list or collection');
+
 export const aboutWords = z
   .string()
   .trim()

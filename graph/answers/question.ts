@@ -5,15 +5,15 @@
 import { z } from 'zod';
 import type { Answer } from './answer.ts';
 import { workType } from './most-cited.ts';
-import { aboutWords, maxIncluded, paperLimit, steps, studyTime, years } from './parameters.ts';
+import { aboutWords, listName, maxIncluded, notIn, paperLimit, steps, studyTime, years } from './parameters.ts';
 import { type Subject, subject } from './study.ts';
 
 /** What narrows the papers of an answer. */
 const narrowing = {
   ...years,
   by: z.string().min(1).max(200).exactOptional().describe('Only papers that somebody of this name wrote'),
-  list: z.string().min(1).max(500).exactOptional().describe('Only papers that this reading list names'),
-  notIn: z.string().min(1).max(500).exactOptional().describe('Leave out the papers of this list or collection'),
+  list: listName.describe('Only papers that this reading list names'),
+  notIn,
   limit: paperLimit.exactOptional().describe('Papers at most'),
 };
 

@@ -1,4 +1,6 @@
 /** Answers a typed question with the catalog's handler, and narrows the answer where the handler cannot. */
+
+import { idsIn } from '../answers/list.ts';
 import type { Paper, PaperDetails } from '../answers/paper.ts';
 import type { Question, QuestionOf } from '../answers/question.ts';
 import type { Engine, Opened } from '../engine/engine.ts';
@@ -145,8 +147,7 @@ async function onlyPapers(engine: Engine, { by, list }: Narrowed): Promise<{ onl
   const authors = by === undefined ? [] : await new AuthorNames(engine.store).called(by);
   const written = authors.slice(0, 1).flatMap(({ papers }) => papers.map(({ id }) => id));
   if (list === undefined) return by === undefined ? {} : { only: written };
-  const listed = (await engine.list(list)).items.flatMap(({ paper, papers = [] }) => [paper, ...papers]);
-  const ids = new Set(listed.flatMap((paper) => (paper === undefined ? [] : [paper.id])));
+  const ids = new Set(idsIn(await engine.list(list)));
   return { only: by === undefined ? [...ids] : written.filter((id) => ids.has(id)) };
 }
 

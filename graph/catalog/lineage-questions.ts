@@ -1,7 +1,7 @@
 /** Questions that follow citations: what came from a paper, and by which steps. */
 import { z } from 'zod';
 import { lineage, stemma } from '../answers/lineage.ts';
-import { aboutWords, paperIds, steps, subjectName, wholeNumber, years } from '../answers/parameters.ts';
+import { aboutWords, notIn, paperIds, steps, subjectName, wholeNumber, years } from '../answers/parameters.ts';
 import { type MainPathQuery, mainPath, paths } from '../answers/paths.ts';
 import type { Subject } from '../answers/study.ts';
 import { typicalPaper } from '../engine/names/topic-papers.ts';
@@ -15,7 +15,7 @@ import type { LineageDirection } from '../model/citation.ts';
 import { treeRoots } from '../model/tree-roots.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion } from './definition.ts';
-import { leftOut, limit, notIn, stubs, yearsInOrder } from './parameters.ts';
+import { leftOut, limit, stubs, yearsInOrder } from './parameters.ts';
 
 const walk = {
   of: subjectName,

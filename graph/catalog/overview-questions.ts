@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type ClustersQuery, clusters } from '../answers/clusters.ts';
 import { authors, systems } from '../answers/comparison.ts';
 import { mostCited, workType } from '../answers/most-cited.ts';
-import { subjectName, wholeNumber, years } from '../answers/parameters.ts';
+import { notIn, subjectName, wholeNumber, years } from '../answers/parameters.ts';
 import { story } from '../answers/story.ts';
 import type { Subject } from '../answers/study.ts';
 import { clusterSubject } from '../engine/names/cluster-subject.ts';
@@ -14,7 +14,7 @@ import { type StoryQuery, storyOf } from '../engine/queries/story.ts';
 import { systemsBuiltOn } from '../engine/queries/systems.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion, runQuery } from './definition.ts';
-import { leftOut, limit, notIn, stubs, yearsInOrder } from './parameters.ts';
+import { leftOut, limit, stubs, yearsInOrder } from './parameters.ts';
 
 export const mostCitedQuestion = defineQuestion({
   summary:

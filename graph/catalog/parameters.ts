@@ -1,5 +1,6 @@
 /** Parameters and checks that several questions share. */
 import { z } from 'zod';
+import { idsIn } from '../answers/list.ts';
 import { paperLimit } from '../answers/parameters.ts';
 import type { Engine } from '../engine/engine.ts';
 
@@ -11,16 +12,7 @@ export function yearsInOrder({ from = 0, to = 9999 }: { from?: number; to?: numb
   return from <= to ? null : { parameter: 'from', message: 'must not be after `to`' };
 }
 
-export const notIn = z
-  .string()
-  .min(1)
-  .max(500)
-  .exactOptional()
-  .describe('Leave out the papers of this list or collection');
-
 /** The ids of the papers that `notIn` leaves out, as a part of a query. @throws StemmaError `not-found` */
 export async function leftOut(engine: Engine, list: string | undefined): Promise<{ except?: readonly string[] }> {
-  if (list === undefined) return {};
-  const { items } = await engine.list(list);
-  return { except: items.flatMap(({ paper, papers = paper ? [paper] : [] }) => papers.map(({ id }) => id)) };
+  return list === undefined ? {} : { except: idsIn(await engine.list(list)) };
 }

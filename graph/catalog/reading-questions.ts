@@ -1,7 +1,7 @@
 /** Questions about what to read. */
 import { z } from 'zod';
 import { comparison } from '../answers/comparison.ts';
-import { maxIncluded, maxSkipped, studyTime, subjectName, wholeNumber } from '../answers/parameters.ts';
+import { maxIncluded, maxSkipped, notIn, studyTime, subjectName, wholeNumber } from '../answers/parameters.ts';
 import { type PrerequisitesQuery, prerequisites, similar } from '../answers/reading.ts';
 import { plan } from '../answers/study.ts';
 import { aroundNeed } from '../engine/needs.ts';
@@ -11,7 +11,7 @@ import { type PlanQuery, planFor } from '../engine/queries/study/plan.ts';
 import { prerequisitesOf } from '../engine/queries/study/prerequisites.ts';
 import { sayQuestion } from '../questions/say-question.ts';
 import { defineQuestion } from './definition.ts';
-import { leftOut, limit, notIn } from './parameters.ts';
+import { leftOut, limit } from './parameters.ts';
 
 const relatedLimit = 10;
 

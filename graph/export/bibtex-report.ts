@@ -1,10 +1,10 @@
-/** What a writer has to know about an exported BibTeX file. */
-import { groupBy } from '../model/group-by.ts';
+import { groupPairs } from '../model/group-by.ts';
 import { counted, someOf } from '../model/phrasing.ts';
 import { toAscii } from '../names/citation-keys.ts';
 import { beyondPdflatex, toLatex } from './latex.ts';
 
-export const maxNamed = 8;
+/** Lists keys or lines in a warning. */
+export const firstNames = (names: readonly (string | number)[]): string => someOf(names, 8);
 /** Lines of fields that styles print. */
 const printed = /^ {2}(?!abstract|annot|keywords|url|doi)\w+ = .*/gm;
 const unprintable = 'with characters that pdflatex cannot print (use XeLaTeX, LuaLaTeX or --transliterate)';
@@ -12,13 +12,9 @@ const unprintable = 'with characters that pdflatex cannot print (use XeLaTeX, Lu
 /** One sentence for each required field that entries lack, and one on entries that pdflatex cannot print. */
 export function bibtexWarnings(text: string): string[] {
   const entries = text.split(/^@\w+\{/m).slice(1);
-  const faults = entries.flatMap((entry) => faultsOf(entry).map((fault) => ({ fault, key: entry.split(',', 1)[0]! })));
-  return [...groupBy(faults, ({ fault }) => fault)].map(
-    ([fault, all]) =>
-      `${counted(all.length, 'entry', 'entries')} ${fault}: ${someOf(
-        all.map(({ key }) => key),
-        maxNamed,
-      )}`,
+  const faults = entries.flatMap((entry) => faultsOf(entry).map((fault) => [fault, entry.split(',', 1)[0]!] as const));
+  return [...groupPairs(faults)].map(
+    ([fault, keys]) => `${counted(keys.length, 'entry', 'entries')} ${fault}: ${firstNames(keys)}`,
   );
 }
 

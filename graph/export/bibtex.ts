@@ -12,6 +12,9 @@ import { toLatexTitle } from './latex-title.ts';
 
 export type BibtexDialect = 'bibtex' | 'biblatex';
 
+/** A field's name and value. One without a value is not printed. */
+type Field = readonly [name: string, value: string | undefined];
+
 /** The type of an entry, and its field for what the work appeared in or who brought it out. */
 type Form = readonly [type: string, venue: string];
 
@@ -73,7 +76,7 @@ function printEntry(paper: StoredPaper, item: CslItem, dialect: BibtexDialect, a
   const venueField = venue === 'publisher' && item['container-title'] !== undefined ? 'booktitle' : venue;
   const { note, ids: ownIds, ...further } = paper.print?.more ?? {};
   const notes = [note, paper.retracted === true ? 'Retracted' : undefined].filter((part) => part !== undefined);
-  const known: readonly (readonly [string, string | undefined])[] = [
+  const known: readonly Field[] = [
     ...wordFields(paper, item, venueField),
     ...(dialect === 'bibtex' ? bibtexFields(paper, item) : biblatexFields(paper, item)),
     // The standard styles print no eprint.
@@ -119,7 +122,7 @@ function missingFields(type: string, venueField: string, present: ReadonlySet<st
 function furtherFields(
   further: Readonly<Record<string, string>>,
   dialect: BibtexDialect,
-  known: readonly (readonly [string, string | undefined])[],
+  known: readonly Field[],
 ): (readonly [string, string])[] {
   return Object.entries(further).flatMap(([name, text]) => {
     const own = dialect === 'bibtex' && name === 'annotation' ? 'annote' : name;
@@ -141,11 +144,7 @@ function formOf(type: PaperType, item: CslItem, dialect: BibtexDialect): Form {
   return forms[dialect][isBare ? 'document' : type];
 }
 
-function wordFields(
-  { shortNames, print }: StoredPaper,
-  item: CslItem,
-  venueField: string,
-): (readonly [string, string | undefined])[] {
+function wordFields({ shortNames, print }: StoredPaper, item: CslItem, venueField: string): Field[] {
   const names = [...shortNames.filter((name) => /^\p{Lu}\p{L}+$/u.test(name)), ...(print?.properNames ?? [])];
   const publisher = inOnePiece(item.publisher);
   const isVenue = publishedWhole.has(item.type) && item['container-title'] === undefined;
@@ -163,21 +162,21 @@ function wordFields(
   ];
 }
 
-function bibtexFields({ identifiers }: StoredPaper, item: CslItem): (readonly [string, string | undefined])[] {
+function bibtexFields({ identifiers }: StoredPaper, item: CslItem): Field[] {
   const [year, month, day] = item.issued?.['date-parts'][0] ?? [];
   return [
     // Styles name the usual kind themselves, and would print this field as "Phd thesis".
     ['type', item.genre === 'PhD thesis' ? undefined : latex(item.genre)],
     ['address', inOnePiece(item['publisher-place'])],
-    ['year', year === undefined ? undefined : String(year)],
+    ['year', year?.toString()],
     ['month', month === undefined ? undefined : months[month - 1]],
-    ['day', day === undefined ? undefined : String(day)],
+    ['day', day?.toString()],
     ['eprint', verbatim(identifiers.arxiv)],
     ['archiveprefix', identifiers.arxiv === undefined ? undefined : 'arXiv'],
   ];
 }
 
-function biblatexFields({ type, identifiers }: StoredPaper, item: CslItem): (readonly [string, string | undefined])[] {
+function biblatexFields({ type, identifiers }: StoredPaper, item: CslItem): Field[] {
   return [
     ['type', genreKeys[genreOf(type, item) ?? ''] ?? latex(genreOf(type, item))],
     ['location', inOnePiece(item['publisher-place'])],

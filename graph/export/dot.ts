@@ -1,4 +1,7 @@
 /** DOT, which Graphviz draws: papers of one year in one column, older ones on the left. */
+
+import { groupBy } from '../model/group-by.ts';
+import { withoutEmpty } from '../model/objects.ts';
 import { asGraph, type Exported, type ExportedGraph, type Values } from './exported.ts';
 import { plainLine } from './latex.ts';
 
@@ -13,11 +16,11 @@ export function toDot(exported: Exported): string {
     '  node [shape=box, style=rounded];',
     ...nodes.map(({ key, label, values }) => {
       const { title, year, url, adds } = values;
-      return `  ${quoted(key)} [${attributes({ label, tooltip: adds ?? title!, URL: url!, title: title!, year: year! })}];`;
+      return `  ${quoted(key)} [${attributes({ label, tooltip: adds ?? title, URL: url, title, year })}];`;
     }),
     ...columns(nodes),
     ...edges.map(({ source, target, values: { how, takes } }) => {
-      const shown = attributes({ how: how!, takes: takes!, edgetooltip: takes! });
+      const shown = attributes({ how, takes, edgetooltip: takes });
       return `  ${quoted(source)} -> ${quoted(target)}${shown === '' ? '' : ` [${shown}]`};`;
     }),
     '}',
@@ -26,17 +29,14 @@ export function toDot(exported: Exported): string {
 }
 
 function columns(nodes: ExportedGraph['nodes']): string[] {
-  const years = new Set(nodes.map(({ values }) => values.year!));
-  return [...years].flatMap((year) => {
-    const together = nodes.filter(({ values }) => values.year === year);
-    const isColumn = year !== null && together.length > 1;
-    return isColumn ? [`  { rank=same; ${together.map(({ key }) => `${quoted(key)};`).join(' ')} }`] : [];
-  });
+  return [...groupBy(nodes, ({ values }) => values.year)]
+    .filter(([year, together]) => year != null && together.length > 1)
+    .map(([, together]) => `  { rank=same; ${together.map(({ key }) => `${quoted(key)};`).join(' ')} }`);
 }
 
 function attributes(values: Values): string {
-  return Object.entries(values)
-    .flatMap(([name, value]) => (value === null || value === '' ? [] : [`${name}=${quoted(String(value))}`]))
+  return Object.entries(withoutEmpty(values))
+    .map(([name, value]) => `${name}=${quoted(String(value))}`)
     .join(', ');
 }
 

@@ -2,8 +2,10 @@
  * A reading list for reference managers. A bibliography comes back as its owner wrote it, with the identifiers that it lacked; in
  * another format its own fields, keys, tags and notes are written. Sections and collections become groups.
  */
+
+import { idsIn } from '../answers/list.ts';
 import type { Bibliography, Engine, ListAnswer, OwnReference, StoredPaper } from '../index.ts';
-import { groupBy } from '../model/group-by.ts';
+import { groupBy, groupPairs } from '../model/group-by.ts';
 import { isUsableKey } from '../names/citation-keys.ts';
 import { citedVersions } from './entries.ts';
 
@@ -12,10 +14,6 @@ export interface Listed {
   readonly paper: StoredPaper;
   readonly own: OwnReference | undefined;
   readonly items: ListAnswer['items'];
-}
-
-export function idsIn({ items }: Pick<ListAnswer, 'items'>): string[] {
-  return items.flatMap(({ paper, papers }) => papers ?? (paper === undefined ? [] : [paper])).map(({ id }) => id);
 }
 
 /** The entries of a bibliography in their order, then the papers that other lines name. */
@@ -34,17 +32,10 @@ export async function listedEntries(engine: Engine, list: ListAnswer, own: Bibli
     return { paper: (second === undefined && stored.get(id)) || unmatched(reference), own: reference, items };
   });
   const done = new Set(written.flatMap(({ items }) => items));
-  const listed = [
-    ...written,
-    ...namedBy(
-      list.items.filter((item) => !done.has(item)),
-      stored,
-    ),
-  ];
-  const versions = await citedVersions(
-    engine,
-    listed.map(({ paper, own: entry }) => [paper, entry?.record]),
-  );
+  const others = list.items.filter((item) => !done.has(item));
+  const listed = [...written, ...namedBy(others, stored)];
+  const [papers, entries] = [listed.map(({ paper }) => paper), written.map((one) => one.own.record)];
+  const versions = await citedVersions(engine, papers, undefined, entries);
   return listed.flatMap((one, at) => {
     if (one.own !== undefined) return { ...one, paper: asWritten(versions[at]!, one.own, at) };
     const paper = annotated(versions[at]!, one.items[0]!.prose);
@@ -58,12 +49,8 @@ export async function listedEntries(engine: Engine, list: ListAnswer, own: Bibli
 }
 
 function namedBy(items: ListAnswer['items'], stored: ReadonlyMap<string, StoredPaper>): Listed[] {
-  const names = items.flatMap((item) => idsIn({ items: [item] }).map((id) => ({ id, item })));
-  return [...groupBy(names, ({ id }) => id)].map(([id, lines]) => ({
-    paper: stored.get(id)!,
-    own: undefined,
-    items: lines.map(({ item }) => item),
-  }));
+  const names = items.flatMap((item) => idsIn({ items: [item] }).map((id) => [id, item] as const));
+  return [...groupPairs(names)].map(([id, lines]) => ({ paper: stored.get(id)!, own: undefined, items: lines }));
 }
 
 /** The text of a bibliography, with a DOI or else an arXiv id put into each entry that has neither. */

@@ -1,5 +1,6 @@
 /** Papers as one text in a chosen format: the same papers give the same bytes, in whatever order they were asked for. */
 import type { StoredPaper } from '../index.ts';
+import { distinctBy } from '../model/arrays.ts';
 import { baseKey, isUsableKey, TakenKeys } from '../names/citation-keys.ts';
 import { type BibtexDialect, toBibtex } from './bibtex.ts';
 import { type CslItem, toCsl } from './csl.ts';
@@ -44,8 +45,7 @@ export function exportPapers(
     collections = new Map(),
   }: Partial<Omit<Exported, 'papers'>> = {},
 ): string {
-  const byId = new Map(papers.map((paper) => [paper.id, paper]));
-  const sorted = [...byId.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
+  const sorted = distinctBy(papers, ({ id }) => id).sort((a, b) => (a.id < b.id ? -1 : 1));
   return writers[format]({ title, papers: sorted, keys: keysOf(sorted, given), citations, collections });
 }
 

@@ -10,7 +10,7 @@ export type PlanFormat = (typeof planFormats)[number];
 /** What a browser and a shell need to know of each format. */
 export const planFormatInfo: Readonly<Record<PlanFormat, { mediaType: string; extension: string }>> = {
   json: { mediaType: 'application/json; charset=utf-8', extension: 'json' },
-  md: { mediaType: 'text/markdown; charset=utf-8', extension: 'md' },
+  md: formatInfo.md,
   ics: { mediaType: 'text/calendar; charset=utf-8', extension: 'ics' },
   bibtex: formatInfo.bibtex,
 };

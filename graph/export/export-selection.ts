@@ -1,4 +1,6 @@
 /** Exports what is asked for: papers by name, those of an answer or of a reading list, or all. */
+
+import { idsIn } from '../answers/list.ts';
 import {
   type Answered,
   answeredPapers,
@@ -16,11 +18,11 @@ import {
   type StoredPaper,
   understandText,
 } from '../index.ts';
-import { someOf } from '../model/phrasing.ts';
-import { maxNamed } from './bibtex-report.ts';
+import { plural } from '../model/phrasing.ts';
+import { firstNames } from './bibtex-report.ts';
 import { allEntries, entriesOf } from './entries.ts';
 import { type ExportFormat, referenceFormats } from './export-formats.ts';
-import { completedText, idsIn, type Listed, listedEntries } from './export-list.ts';
+import { completedText, type Listed, listedEntries } from './export-list.ts';
 import { exportPapers, graphFormats } from './export-papers.ts';
 
 export type Selection = Chosen & {
@@ -131,9 +133,7 @@ function underKeys(paper: StoredPaper, names: ReadonlyMap<string, string>): Stor
 function warnOfOpenLines(items: ListAnswer['items'], { warn }: SelectOptions): void {
   const open = items.filter(({ status }) => status === 'unresolved' || status === 'ambiguous').map(({ line }) => line);
   if (open.length > 0)
-    warn?.(
-      `Left out because no paper is matched: ${open.length === 1 ? 'line' : 'lines'} ${someOf(open, maxNamed)} of the list.`,
-    );
+    warn?.(`Left out because no paper is matched: ${plural(open.length, 'line')} ${firstNames(open)} of the list.`);
 }
 
 /** Answers cut their lists for display. An export has all papers, unless the question says how many. */

@@ -14,8 +14,8 @@ export interface Exported {
   readonly citations: readonly Citation[];
 }
 
-/** By column or attribute; empty text and null where nothing is known. */
-export type Values = Readonly<Record<string, string | number | null>>;
+/** By column or attribute; empty text, null or undefined where nothing is known. */
+export type Values = Readonly<Record<string, string | number | null | undefined>>;
 
 export const paperFields = 'title year authors venue type doi url adds topics retracted'.split(' ');
 export const citationFields = 'how takes mentions influential sources'.split(' ');
@@ -28,11 +28,11 @@ export function paperValues(paper: StoredPaper): Values {
     authors: authors.map(unambiguousName).join('; '),
     venue,
     type,
-    doi: identifiers.doi ?? null,
+    doi: identifiers.doi,
     url: addressOf(paper) ?? paper.url,
-    adds: notes?.adds ?? null,
-    topics: notes?.topics?.join('; ') ?? null,
-    retracted: retracted === true ? 'true' : null,
+    adds: notes?.adds,
+    topics: notes?.topics?.join('; '),
+    retracted: retracted?.toString(),
   };
 }
 
@@ -44,13 +44,7 @@ function unambiguousName({ name, family, isOrganization }: StoredPaper['authors'
 
 /** What the newer paper takes from the older, and what else is known of a citation. */
 export function citationValues({ how, takes, mentions, influential, sources }: Citation): Values {
-  return {
-    how: how ?? null,
-    takes: takes ?? null,
-    mentions: mentions ?? null,
-    influential: influential === undefined ? null : String(influential),
-    sources: sources.join('; '),
-  };
+  return { how, takes, mentions, influential: influential?.toString(), sources: sources.join('; ') };
 }
 
 export interface ExportedGraph {

@@ -1,4 +1,7 @@
 /** GraphML (networkx, igraph, yEd) and GEXF (Gephi). */
+
+import { escapeXml } from '../model/escape-xml.ts';
+import { withoutEmpty } from '../model/objects.ts';
 import { asGraph, citationFields, type Exported, paperFields, type Values } from './exported.ts';
 import { plainLine } from './latex.ts';
 
@@ -81,18 +84,12 @@ function gexfValues(values: Values): string {
 }
 
 function known(values: Values): [name: string, escaped: string][] {
-  return Object.entries(values).flatMap(([name, value]) =>
-    value === null || value === '' ? [] : [[name, xml(String(value))] as [string, string]],
-  );
+  return Object.entries(withoutEmpty(values)).map(([name, value]) => [name, xml(String(value))]);
 }
-
-const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 function xml(text: string): string {
   // U+FFFE and U+FFFF are no control characters, and no XML document may hold them.
-  return plainLine(text)
-    .replace(/[\ufffe\uffff]/g, '')
-    .replace(/[&<>"]/g, (char) => entities[char]!);
+  return escapeXml(plainLine(text).replace(/[\ufffe\uffff]/g, ''));
 }
 
 function lines(...text: readonly string[]): string {

@@ -17,7 +17,7 @@ function line(paper: StoredPaper): string {
   const year = paper.year === null || venue.includes(String(paper.year)) ? '' : String(paper.year);
   const printed = [escapeMarkdown(venue), year].filter((part) => part !== '');
   return [
-    `- ${address === null ? title : `[${title}](<${address.replace(/[<>\s]/g, encodeURIComponent)}>)`}`,
+    `- ${address === null ? title : `[${title}](${linkTarget(address)})`}`,
     authors === '' ? '' : `, ${authors}`,
     printed.length === 0 ? '' : `. ${printed.join(', ')}`,
     paper.retracted === true ? '. **Retracted**' : '',
@@ -28,4 +28,9 @@ function line(paper: StoredPaper): string {
 /** Nothing in it is markup, a link, HTML, a formula, or a comment or highlight of Obsidian. */
 export function escapeMarkdown(text: string): string {
   return plainLine(text).replace(/[\\`*_[\]<>#|~$]|%(?=%)|(?<=%)%|=(?==)|&(?=[#\w]+;)/g, '\\$&');
+}
+
+/** A URL in angle brackets, to stand between the parentheses of a link. */
+export function linkTarget(url: string): string {
+  return `<${url.replace(/[<>\s]/g, encodeURIComponent)}>`;
 }

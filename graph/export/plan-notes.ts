@@ -1,8 +1,9 @@
 /** A study plan as notes for Obsidian and its like: one for the plan with a check box for each paper, one for each paper, with links both ways. */
 import { labelOf, type Paper, type Plan } from '../index.ts';
+import { withoutEmpty } from '../model/objects.ts';
 import { thinNotice } from '../model/topic.ts';
 import { plainLine } from './latex.ts';
-import { escapeMarkdown } from './markdown.ts';
+import { escapeMarkdown, linkTarget } from './markdown.ts';
 import { planRows, totalHours, weekAndHours } from './plan-rows.ts';
 
 type PlannedPaper = Plan['stages'][number]['papers'][number];
@@ -28,19 +29,21 @@ export function planNotes(plan: Plan): ReadonlyMap<string, string> {
 function planNote({ goal, hours, stages, weeks, left }: Plan, link: (paper: Paper) => string): string {
   const tasks = stages.flatMap((stage) => [
     '',
-    `## ${text(stage.title)}`,
+    `## ${escapeMarkdown(stage.title)}`,
     '',
     ...planRows(stage, weeks).flatMap((row) => {
-      const name = row.paper === undefined ? `[${text(row.name)}](<${address(row.url!)}>)` : link(row.paper);
-      return [`- [ ] ${name}${weekAndHours(row)}`, `  ${text(row.why)}`];
+      const name = row.paper === undefined ? `[${escapeMarkdown(row.name)}](${linkTarget(row.url!)})` : link(row.paper);
+      return [`- [ ] ${name}${weekAndHours(row)}`, `  ${escapeMarkdown(row.why)}`];
     }),
   ]);
-  const unplanned = left.map(({ paper }) => `- ${text(paper.title)}${paper.year === null ? '' : `, ${paper.year}`}`);
+  const unplanned = left.map(
+    ({ paper }) => `- ${escapeMarkdown(paper.title)}${paper.year === null ? '' : `, ${paper.year}`}`,
+  );
   return [
     ...frontMatter({ tags: ['reading-plan'] }),
-    `# ${text(goal.text)}: a reading plan`,
+    `# ${escapeMarkdown(goal.text)}: a reading plan`,
     '',
-    ...thinNotice(goal).flatMap((notice) => [text(notice), '']),
+    ...thinNotice(goal).flatMap((notice) => [escapeMarkdown(notice), '']),
     `About ${totalHours({ hours, stages })} hours${weeks.length > 1 ? ` in ${weeks.length} weeks` : ''}.`,
     ...tasks,
     ...(unplanned.length === 0 ? [] : ['', '## No time for', '', ...unplanned]),
@@ -56,7 +59,7 @@ interface Links {
 
 function paperNote({ paper, why, companions }: PlannedPaper, { planName, needs, neededFor }: Links): string {
   const { title, shortName, authors, year, venue, identifiers, topics = [], adds, read = [] } = paper;
-  const also = companions.map((each) => `- also: [${text(each.text)}](<${address(each.url)}>)`);
+  const also = companions.map((each) => `- also: [${escapeMarkdown(each.text)}](${linkTarget(each.url)})`);
   return [
     ...frontMatter({
       title,
@@ -68,12 +71,12 @@ function paperNote({ paper, why, companions }: PlannedPaper, { planName, needs, 
       url: read[0],
       tags: ['paper', ...topics.map((topic) => topic.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '-'))],
     }),
-    `# ${text(title)}`,
+    `# ${escapeMarkdown(title)}`,
     '',
-    ...(adds === undefined ? [] : [text(adds), '']),
-    text(why),
+    ...(adds === undefined ? [] : [escapeMarkdown(adds), '']),
+    escapeMarkdown(why),
     '',
-    ...(read[0] === undefined ? [] : [`- [Read it](<${address(read[0])}>)`]),
+    ...(read[0] === undefined ? [] : [`- [Read it](${linkTarget(read[0])})`]),
     ...also,
     ...(needs.length === 0 ? [] : [`- builds on ${needs.join(', ')}`]),
     ...(neededFor.length === 0 ? [] : [`- needed for ${neededFor.join(', ')}`]),
@@ -86,10 +89,7 @@ function paperNote({ paper, why, companions }: PlannedPaper, { planName, needs, 
 
 /** Properties as YAML, in which every JSON value is right; empty ones are left out. */
 function frontMatter(properties: Readonly<Record<string, string | number | null | undefined | readonly string[]>>) {
-  const known = Object.entries(properties).filter(([, value]) => value !== null && value !== undefined && value !== '');
-  const lines = known.flatMap(([name, value]) =>
-    Array.isArray(value) && value.length === 0 ? [] : [`${name}: ${JSON.stringify(value)}`],
-  );
+  const lines = Object.entries(withoutEmpty(properties)).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
   return ['---', ...lines, '---'];
 }
 
@@ -127,12 +127,4 @@ function noteName(title: string): string {
 function linkTo(name: string, label = name): string {
   const shown = plainLine(label.replace(/[[\]|<>$`]+|%{2,}/g, ' '));
   return shown === name ? `[[${name}]]` : `[[${name}|${shown}]]`;
-}
-
-function text(value: string): string {
-  return escapeMarkdown(value);
-}
-
-function address(url: string): string {
-  return url.replace(/[<>\s]/g, encodeURIComponent);
 }

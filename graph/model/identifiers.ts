@@ -106,6 +106,11 @@ export function schemeOf(key: string): string {
   return key.slice(0, key.indexOf(':'));
 }
 
+/** The identifier that a key of `parseIdentifier` stands for. A `title:` key stands for none. */
+export function identifiersOfKey(key: string | null): Identifiers {
+  return key === null || key.startsWith('title:') ? {} : { [schemeOf(key)]: key.slice(key.indexOf(':') + 1) };
+}
+
 /** All identifiers of a record as keys, preferred schemes first. */
 export function identifierKeys(identifiers: Identifiers): string[] {
   const keys: string[] = [];

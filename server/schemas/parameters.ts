@@ -1,7 +1,6 @@
 /** The parameters of routes that are no question of the catalog. DOIs contain commas, so several ids are `?id=a&id=b`. */
 import { z } from 'zod';
-import { paperId, paperIds, paperLimit, questionText, wholeNumber } from '../../graph/answers/parameters.ts';
-import { notIn } from '../../graph/catalog/parameters.ts';
+import { notIn, paperId, paperIds, paperLimit, questionText, wholeNumber } from '../../graph/answers/parameters.ts';
 import { exportFormats } from '../../graph/export/export-formats.ts';
 import { bounds, fieldDefaults } from '../../graph/index.ts';
 

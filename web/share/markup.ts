@@ -1,3 +1,5 @@
+import { escapeXml } from '../../graph/model/escape-xml.ts';
+
 /** SVG as text. What lists and sources say goes in as text and is escaped here: it never becomes markup. */
 export class Markup {
   readonly text: string;
@@ -17,10 +19,8 @@ export function element(name: string, attributes: Attributes, ...content: readon
   return new Markup(`<${name}${written.join('')}${inside === '' ? '/>' : `>${inside}</${name}>`}`);
 }
 
-const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-
 function escaped(text: string): string {
-  return readable(text).replace(/[&<>"]/g, (char) => entities[char]!);
+  return escapeXml(readable(text));
 }
 
 /** Leaves out characters that XML refuses: one of them would make the whole picture unreadable. */

@@ -4,6 +4,7 @@
  */
 import type { VersionEvidence } from '../../engine/library-view.ts';
 import type { Identifiers } from '../../model/identifiers.ts';
+import { withoutEmpty } from '../../model/objects.ts';
 import type { PrintDetails, StoredPaper } from '../../model/paper.ts';
 import { isCutFrom } from '../../names/cut-surname.ts';
 import { titleInNormalCase, venueInNormalCase } from '../../names/normal-case.ts';
@@ -108,7 +109,7 @@ function fromReferences(paper: StoredPaper, references: readonly ReadReference[]
     venue: imprint?.venue || null,
     identifiers: linked.length > 0 ? paper.identifiers : identifiers,
     url: publishedTypes.has(type) ? null : (agreed(references.map((one) => one.imprint.url)) ?? null),
-    print: type === 'report' || type === 'thesis' ? known({ issue: imprint?.issue, genre: imprint?.genre }) : {},
+    print: type === 'report' || type === 'thesis' ? withoutEmpty({ issue: imprint?.issue, genre: imprint?.genre }) : {},
   };
 }
 
@@ -120,7 +121,7 @@ function tidied(version: Version): Version {
     return { ...version, type: 'article', venue: identifiers.arxiv === undefined ? 'arXiv' : null };
   if ((type === 'report' || type === 'thesis') && /\d|report|paper|thesis|dissertation/i.test(venue)) {
     const { venue: institution, issue, genre } = readInstitution(venue, type);
-    return { ...version, venue: institution || null, print: { ...known({ issue, genre }), ...print } };
+    return { ...version, venue: institution || null, print: { ...withoutEmpty({ issue, genre }), ...print } };
   }
   // A remark in brackets names another version.
   const name = venue.replace(/ \((?:[^()]*(?:\d|report|version|\bTR\b)[^()]*)\)$/, '');
@@ -136,7 +137,7 @@ function tidied(version: Version): Version {
   return {
     ...version,
     venue: journal.replace(` ${version.year}`, ''),
-    print: { ...known({ volume, issue }), ...print },
+    print: { ...withoutEmpty({ volume, issue }), ...print },
   };
 }
 
@@ -173,9 +174,9 @@ function withFullVenue(version: Version, imprints: readonly Imprint[]): Version 
 
 function agreedPrint({ type }: Version, imprints: readonly Imprint[]): PrintDetails {
   const of = (field: 'volume' | 'issue' | 'pages') => agreed(imprints.map((imprint) => imprint[field]));
-  if (type === 'article-journal') return known({ volume: of('volume'), issue: of('issue'), pages: of('pages') });
-  if (type === 'report') return known({ issue: of('issue') });
-  return type === 'paper-conference' || type === 'chapter' ? known({ pages: of('pages') }) : {};
+  if (type === 'article-journal') return withoutEmpty({ volume: of('volume'), issue: of('issue'), pages: of('pages') });
+  if (type === 'report') return withoutEmpty({ issue: of('issue') });
+  return type === 'paper-conference' || type === 'chapter' ? withoutEmpty({ pages: of('pages') }) : {};
 }
 
 /** The volume and pages that databases print most often. One gives the first page, another the range. */
@@ -184,7 +185,7 @@ function indexedPrint({ type }: Version, references: readonly ReadReference[]): 
   const volume = mostCommon(prints.flatMap((print) => print.volume ?? []));
   const pages = prints.flatMap((print) => ((print.volume ?? volume) === volume && print.pages) || []);
   const ranges = pages.filter((range) => range.includes('-'));
-  return known({ volume, pages: mostCommon(ranges) ?? mostCommon(pages) });
+  return withoutEmpty({ volume, pages: mostCommon(ranges) ?? mostCommon(pages) });
 }
 
 /** A DOI that no record has counts unless the references that print it describe another version. */
@@ -204,11 +205,5 @@ function identifiersOf(
     .map(({ identifiers }) => identifiers.doi);
   const doi = printing.length === 0 ? ofWork : agreed(printed);
   const isOthers = records.some(({ identifiers }) => identifiers.doi === doi);
-  return { ...known({ arxiv, doi: isOthers ? undefined : doi }), ...version.identifiers };
-}
-
-function known(fields: Readonly<Record<string, string | undefined>>): Record<string, string> {
-  const given: Record<string, string> = {};
-  for (const name in fields) if (fields[name] !== undefined) given[name] = fields[name];
-  return given;
+  return { ...withoutEmpty({ arxiv, doi: isOthers ? undefined : doi }), ...version.identifiers };
 }

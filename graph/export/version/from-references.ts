@@ -1,7 +1,7 @@
 /** What the references to a work agree on. */
 import type { PrintedReference } from '../../engine/library-view.ts';
 import { fold } from '../../model/folding.ts';
-import { groupBy } from '../../model/group-by.ts';
+import { groupBy, tally } from '../../model/group-by.ts';
 import { memoize } from '../../model/memoize.ts';
 import { hasUnnamed, surname } from '../../model/name-parts.ts';
 import type { Author } from '../../model/paper.ts';
@@ -15,34 +15,26 @@ export interface ReadReference extends PrintedReference {
 }
 
 export function readReference(reference: PrintedReference): ReadReference {
-  const { raw, title, authors, year, venue, identifiers, print } = reference;
+  const { raw, title, venue, print } = reference;
   // Databases give the parts of a reference. Their page is often the first one only.
   if (print?.volume !== undefined && venue !== null)
     return { ...reference, imprint: { type: 'article-journal', venue, ...print } };
   const whole = title !== null && raw.includes(title) ? title : (title?.slice(-15) ?? '');
   const at = whole === '' ? -1 : raw.indexOf(whole);
   const fromVenue = venue !== null && raw.includes(venue) ? raw.slice(raw.indexOf(venue)) : (venue ?? '');
-  return {
-    raw,
-    title,
-    authors,
-    year,
-    venue,
-    identifiers,
-    ...(print && { print }),
-    imprint: readImprint(at < 0 ? fromVenue || (/https?:.*/.exec(raw)?.[0] ?? '') : raw.slice(at + whole.length)),
-  };
+  const imprint = readImprint(at < 0 ? fromVenue || (/https?:.*/.exec(raw)?.[0] ?? '') : raw.slice(at + whole.length));
+  return { ...reference, imprint };
 }
 
 /** The value that more than half of those have who have one. */
 export function agreed<T>(values: readonly (T | undefined)[]): T | undefined {
   const given = values.filter((value) => value !== undefined);
   if (given.length < 2) return given[0];
-  return [...groupBy(given, (value) => value)].find(([, same]) => 2 * same.length > given.length)?.[0];
+  return [...tally(given)].find(([, count]) => 2 * count > given.length)?.[0];
 }
 
 export function mostCommon(values: readonly string[]): string | undefined {
-  return best([...groupBy(values.toSorted(), (value) => value).values()], (same) => [same.length])?.[0];
+  return best([...tally(values.toSorted())], ([, count]) => [count])?.[0];
 }
 
 /** The imprint that most references share, a published one if there is any. */
@@ -92,8 +84,8 @@ export function namesInTitle(title: string, others: readonly string[], abstract:
   const sentences = others.filter((other) => !isTitleCase(other));
   const isLone = (word: string) => sentences.some((other) => capitalizedWords(other).join() === word);
   // Many authors forget their braces, so a third of them is enough. A single one may have put too many.
-  const printed = [...groupBy(sentences.flatMap(capitalizedWords), (word) => word)].flatMap(([word, all]) =>
-    3 * all.length >= sentences.length && (all.length > 1 || isLone(word)) ? [word] : [],
+  const printed = [...tally(sentences.flatMap(capitalizedWords))].flatMap(([word, count]) =>
+    3 * count >= sentences.length && (count > 1 || isLone(word)) ? [word] : [],
   );
   // An abstract capitalizes the words that it abbreviates.
   const prose = abstract?.replace(/(?:\p{Lu}[\p{L}-]+ ){1,8}\(/gu, '') ?? '';

@@ -1,4 +1,5 @@
 /** Folded words as queries of the full-text index, whose syntax is Lucene's. */
+import { chunks } from '../../model/arrays.ts';
 
 /** The index cuts words longer than 255 UTF-16 units into several; a shorter beginning is looked up and then checked. */
 const longestWord = 200;
@@ -21,12 +22,10 @@ export function textQueries(words: readonly string[], mode: 'all' | 'any'): Text
     return [{ text: asked.map(prefix).join(' AND '), verify: [...long, ...distinct.slice(mostClauses)] }];
   }
   const short = distinct.filter((word) => word.length <= longestWord);
-  const queries: TextQuery[] = long.map((word) => ({ text: prefix(word), verify: [word] }));
-  for (let start = 0; start < short.length; start += mostClauses) {
-    const part = short.slice(start, start + mostClauses);
-    queries.push({ text: part.map(prefix).join(' OR '), verify: [] });
-  }
-  return queries;
+  return [
+    ...long.map((word) => ({ text: prefix(word), verify: [word] })),
+    ...Array.from(chunks(short, mostClauses), (part) => ({ text: part.map(prefix).join(' OR '), verify: [] })),
+  ];
 }
 
 function prefix(word: string): string {

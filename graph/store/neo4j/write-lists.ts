@@ -1,6 +1,7 @@
 /** Reading lists as sections and lines. A line keeps the ids of the papers it means, so that it can name them when they come. */
 import { isDeepStrictEqual } from 'node:util';
-import { type Integer, int } from 'neo4j-driver';
+import { int } from 'neo4j-driver';
+import { groupBy } from '../../model/group-by.ts';
 import { entryKinds, entryStatuses, type LinkRole, linkRoles } from '../../model/reading-list.ts';
 import { shorten } from '../../model/shorten.ts';
 import type { ChangedLine, ListContents, ListLine } from '../graph-store.ts';
@@ -94,18 +95,12 @@ async function createList(writing: Writing, contents: ListContents): Promise<voi
 
 /** Sections in the order of their first lines. */
 export function sectionsOf({ list, entries }: ListContents) {
-  const sections = new Map<string, { path: readonly string[]; lines: { order: Integer; properties: Properties }[] }>();
-  for (const [order, line] of entries.entries()) {
-    const key = JSON.stringify(line.section);
-    const section = sections.get(key) ?? { path: line.section, lines: [] };
-    sections.set(key, section);
-    section.lines.push({ order: int(order), properties: lineProperties(line) });
-  }
-  return [...sections.values()].map((section, order) => ({
-    ...section,
-    order: int(order),
-    title: section.path.at(-1) ?? list.title,
-  }));
+  const sections = groupBy(entries.entries(), ([, { section }]) => JSON.stringify(section));
+  return [...sections.values()].map((placed, order) => {
+    const path = placed[0]![1].section;
+    const lines = placed.map(([place, line]) => ({ order: int(place), properties: lineProperties(line) }));
+    return { path, lines, order: int(order), title: path.at(-1) ?? list.title };
+  });
 }
 
 /** The place of the line under which a line stands: the last one before it that has the key; as `cypher.nest` draws it. */

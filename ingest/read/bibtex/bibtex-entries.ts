@@ -1,4 +1,5 @@
 import { monthSpellings } from '../../../graph/model/months.ts';
+import { lineCounter } from '../entry/line-counter.ts';
 
 /**
  * Splits a BibTeX file into its entries and these into fields, as a person would: a missing comma, a stray or missing brace
@@ -57,9 +58,7 @@ class BibtexScanner {
   readonly #jabref: string[] = [];
   #definitions = 0;
   #at = 0;
-  /** The line that ends at `#lineEnd`, counted forward as the scan goes. */
-  #line = 1;
-  #lineEnd: number;
+  readonly #lineOf: (offset: number) => number;
   #wasted = 0;
   /** Characters that abbreviations have put in. */
   #putIn = 0;
@@ -69,7 +68,7 @@ class BibtexScanner {
 
   constructor(text: string) {
     this.#text = text;
-    this.#lineEnd = lineEnd(text, 0);
+    this.#lineOf = lineCounter(text);
   }
 
   file(): BibtexFile {
@@ -281,14 +280,6 @@ class BibtexScanner {
     const found = pattern.exec(this.#text);
     if (found !== null) this.#at = at + found[0].length;
     return found;
-  }
-
-  #lineOf(at: number): number {
-    while (this.#lineEnd < at) {
-      this.#line++;
-      this.#lineEnd = lineEnd(this.#text, this.#lineEnd + 1);
-    }
-    return this.#line;
   }
 }
 

@@ -3,16 +3,17 @@
  * gets one entry at a time, and only the fields that say which paper is meant, so that no entry and no field sinks another.
  */
 
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifiersOfDoi, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
 import { months } from '../../../graph/model/months.ts';
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
 import { plainText, prepareLatex, strippedLatex, verbatim } from '../csl/bibtex-latex.ts';
 import { bibtexToCsl, type CslLike } from '../csl/citation-js.ts';
-import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
+import { cslEntry, firstArxivId, yearIn } from '../csl/csl-entry.ts';
 import { furtherBibtex, latexText } from '../csl/further-fields.ts';
-import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
+import { type BibliographicEntry, bibliographyList } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import { withoutCapitals } from '../entry/people.ts';
 import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
@@ -45,12 +46,9 @@ const genres: Readonly<Record<string, string | undefined>> = {
 /** citation-js keeps the first of several; "and" mostly stands within a name. */
 const bodyFields: ReadonlySet<string> = new Set(['publisher', 'institution', 'school', 'address', 'location']);
 
-/**
- * @param options.name file name or address, for messages and as the list's title
- * @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies
- */
-export function readBibtexList(text: string, options: { readonly name: string }): ReadListResult {
-  const clean = checkBibliographyText(text, options.name);
+/** @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies */
+export function readBibtexList(text: string, { name }: { readonly name: string }): ReadListResult {
+  const clean = checkBibliographyText(text, name);
   const file = splitBibtex(clean);
   const keys = new BibtexKeys(file.entries);
   const groups = jabrefGroups(file.jabref);
@@ -67,20 +65,17 @@ export function readBibtexList(text: string, options: { readonly name: string })
       skipped.push({ line: entry.line, text: entry.raw.slice(0, 200), reason: 'shared data' });
       continue;
     }
-    for (const field of latexFields)
-      checkLength('field', entry.fields.get(field), `${options.name}, line ${entry.line}`);
+    for (const field of latexFields) checkLength('field', entry.fields.get(field), `${name}, line ${entry.line}`);
     const { rest, cited } = splitCited(entry);
     const read = readEntry(withEarlyYear(withUsualNames(rest)), keys, groups);
     entries.push(cited === undefined ? read.entry : { ...read.entry, references: readCited(cited) });
-    for (const problem of read.problems)
-      warnings.push(`${options.name}, line ${entry.line}: ${label(entry)}: ${problem}`);
+    for (const problem of read.problems) warnings.push(`${name}, line ${entry.line}: ${label(entry)}: ${problem}`);
   }
-  warnings.push(...repeatedKeys(file.entries, options.name));
+  warnings.push(...repeatedKeys(file.entries, name));
   for (const group of groups.unread)
-    warnings.push(`${options.name}: the group "${group}" is a search of JabRef's and is left out.`);
-  if (entries.length === 0) warnings.push(`${options.name}: no entries ("@article{key, title = {…}, …}") found.`);
-  const items = bibliographicItems(entries);
-  return { title: titleOfName(options.name), items, sections: [], skipped, warnings: shortened(warnings) };
+    warnings.push(`${name}: the group "${group}" is a search of JabRef's and is left out.`);
+  if (entries.length === 0) warnings.push(`${name}: no entries ("@article{key, title = {…}, …}") found.`);
+  return bibliographyList(name, entries, warnings, skipped);
 }
 
 /** Takes the cited references out of an entry of Web of Science or Scopus. They are plain text with a few escapes. */
@@ -129,13 +124,12 @@ function readEntry(
   };
   const prose = ['annotation', 'annote', 'comment', 'review'].map((name) => fields.get(name)).find(Boolean);
   const identifiers = identifiersOf(fields);
-  const kind = kindsOfTypes[entry.type];
   const read = cslEntry(csl, {
     line: entry.line,
     raw: entry.raw,
     label: label(entry),
     citationKey: entry.label,
-    ...(kind === undefined ? {} : { kind }),
+    kind: kindsOfTypes[entry.type],
     identifiers,
     citedBy:
       fields.get('times-cited')?.replace(/[{}]/g, '') ?? /^cited by:? ?(\d+)/i.exec(fields.get('note') ?? '')?.[1],
@@ -164,15 +158,14 @@ function printedFields(type: string, fields: ReadonlyMap<string, string>): CslLi
     const value = names.map((name) => fields.get(name)?.trim()).find((each) => each !== undefined && each !== '');
     return value === undefined ? undefined : strippedLatex(value);
   };
-  const found = {
+  return {
     volume: read('volume'),
     issue: read('issue', 'number'),
     page: read('pages', 'eid', 'article-number', 'art_number', 'articleno'),
     ISBN: read('isbn'),
+    // Overrides citation-js, which would repeat the type of the entry.
+    genre: genres[read('type') ?? (type.endsWith('thesis') ? type : '')] ?? read('type'),
   };
-  const known = Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
-  // Null, where citation-js would repeat the type of the entry.
-  return { ...known, genre: genres[read('type') ?? (type.endsWith('thesis') ? type : '')] ?? read('type') ?? null };
 }
 
 /** Where a work appeared that nobody published. Often this is the work's address, or that of arXiv. */
@@ -254,24 +247,15 @@ function withoutCitationJs(fields: Readonly<Record<string, string>>, problems: s
 
 function identifiersOf(fields: ReadonlyMap<string, string>): Identifiers {
   const field = (name: string) => verbatim(fields.get(name) ?? '');
-  const doi = parseDoi(field('doi'));
+  const ofDoi = identifiersOfDoi(parseDoi(field('doi')));
   const scheme = `${field('archiveprefix')}${field('eprinttype')}`;
   const eprint = /arxiv/i.test(scheme) || scheme === '' ? parseArxivId(field('eprint')) : null;
   const arxiv =
-    (doi === null ? null : parseArxivId(doi)) ??
     eprint ??
     parseArxivId(field('arxivid') || field('arxiv')) ??
-    arxivIn(field('journal')) ??
-    arxivIn(field('howpublished')) ??
-    arxivIn(field('note')) ??
-    arxivIn(field('number')) ??
-    arxivIn(field('volume'));
+    firstArxivId(['journal', 'howpublished', 'note', 'number', 'volume'].map(field));
   const pmid = /^\d+$/.exec(field('pmid') || (/pubmed/i.test(scheme) ? field('eprint') : ''))?.[0];
-  return {
-    ...(doi === null || parseArxivId(doi) !== null ? {} : { doi }),
-    ...(arxiv === null ? {} : { arxiv }),
-    ...(pmid === undefined ? {} : { pmid }),
-  };
+  return withoutEmpty({ doi: ofDoi.doi, arxiv: ofDoi.arxiv ?? arxiv, pmid });
 }
 
 function urlsOf(fields: ReadonlyMap<string, string>): string[] {

@@ -3,6 +3,7 @@
 import {
   findLabelledNumbers,
   type Identifiers,
+  identifiersOfDoi,
   parseArxivId,
   parseDoi,
   withoutLabelledNumbers,
@@ -95,8 +96,7 @@ function withoutIdentifiers(written: string): {
   const doi = [...written.matchAll(writtenDoi)].map(([found]) => parseDoi(found)).find((found) => found !== null);
   const arxivText = [...written.matchAll(writtenArxiv)].map(([, id]) => parseArxivId(id!.replace(/[.-]+$/, '')));
   const arxivLink = urls.filter((url) => /arxiv\.org/.test(url)).map((url) => parseArxivId(url));
-  const arxiv =
-    [...arxivText, ...arxivLink].find((found) => found !== null) ?? (doi === undefined ? null : parseArxivId(doi));
+  const arxiv = [...arxivText, ...arxivLink].find(Boolean);
   const text = withoutLabelledNumbers(
     written.replace(address, ' ').replace(accessed, ' ').replace(linkLabel, '').replace(writtenDoi, ' '),
   )
@@ -106,11 +106,7 @@ function withoutIdentifiers(written: string): {
     .trim();
   return {
     text,
-    identifiers: {
-      ...findLabelledNumbers(written),
-      ...(doi === undefined || parseArxivId(doi) !== null ? {} : { doi }),
-      ...(arxiv === undefined || arxiv === null ? {} : { arxiv }),
-    },
+    identifiers: { ...findLabelledNumbers(written), ...identifiersOfDoi(doi), ...(arxiv && { arxiv }) },
     urls,
   };
 }

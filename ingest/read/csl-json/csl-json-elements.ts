@@ -1,4 +1,6 @@
 import { messageOf } from '../../../graph/model/errors.ts';
+import type { JsonObject } from '../../../graph/model/objects.ts';
+import { lineCounter } from '../entry/line-counter.ts';
 
 /** Finds the objects of a JSON list in its text, so that each keeps its line and a broken one does not sink the others. */
 export interface JsonElement {
@@ -6,7 +8,7 @@ export interface JsonElement {
   readonly line: number;
   readonly raw: string;
   /** The parsed object; undefined when it is no JSON. */
-  readonly value: Readonly<Record<string, unknown>> | undefined;
+  readonly value: JsonObject | undefined;
   /** What the parser says when it is none. */
   readonly problem: string | null;
 }
@@ -17,29 +19,22 @@ export interface JsonElement {
  */
 export function jsonElements(text: string, from = 0): JsonElement[] {
   const elements: JsonElement[] = [];
-  let line = 1;
-  let counted = 0;
-  for (let at = nextObject(text, from); at !== null; ) {
+  const lineAt = lineCounter(text);
+  for (let at = text.indexOf('{', from); at >= 0; ) {
     const end = objectEnd(text, at);
-    for (; counted < at; counted++) if (text[counted] === '\n') line++;
-    elements.push(element(text.slice(at, end), line));
+    elements.push(element(text.slice(at, end), lineAt(at)));
     // The list's own end is the end of the entries; what follows (Zotero's collections) is none.
-    at = from > 0 && /^\s*\]/.test(text.slice(end, end + 100)) ? null : nextObject(text, end);
+    at = from > 0 && /^\s*\]/.test(text.slice(end, end + 100)) ? -1 : text.indexOf('{', end);
   }
   return elements;
 }
 
 function element(raw: string, line: number): JsonElement {
   try {
-    return { line, raw, value: JSON.parse(raw) as Readonly<Record<string, unknown>>, problem: null };
+    return { line, raw, value: JSON.parse(raw) as JsonObject, problem: null };
   } catch (error) {
     return { line, raw, value: undefined, problem: messageOf(error) };
   }
-}
-
-function nextObject(text: string, from: number): number | null {
-  const at = text.indexOf('{', from);
-  return at < 0 ? null : at;
 }
 
 /** How the next object's line begins when each object starts a line; null when they do not. */

@@ -5,7 +5,7 @@
 
 import type { CslLike } from '../csl/citation-js.ts';
 import { cslEntry } from '../csl/csl-entry.ts';
-import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
+import { type BibliographicEntry, bibliographyList } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
 import { outsideWarning } from '../records/record-list.ts';
@@ -17,12 +17,9 @@ import { savedEntry, withCitedEntries, worksIn } from './saved-answers.ts';
 // A list of objects: "items" also names the numbers in Zotero's collections.
 const itemsOf = /"items"\s*:\s*\[\s*\{/;
 
-/**
- * @param options.name file name or address, for messages and as the list's title
- * @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies
- */
-export function readCslJsonList(text: string, options: { readonly name: string }): ReadListResult {
-  const clean = checkBibliographyText(text, options.name);
+/** @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies */
+export function readCslJsonList(text: string, { name }: { readonly name: string }): ReadListResult {
+  const clean = checkBibliographyText(text, name);
   const entries: BibliographicEntry[] = [];
   const skipped: SkippedItem[] = [];
   const warnings: string[] = [];
@@ -40,17 +37,11 @@ export function readCslJsonList(text: string, options: { readonly name: string }
         : entry.title === ''
           ? 'has no title; its text is kept as written'
           : null;
-    if (problem !== null) warnings.push(`${options.name}, line ${element.line}: the object ${problem}`);
+    if (problem !== null) warnings.push(`${name}, line ${element.line}: the object ${problem}`);
   }
-  if (entries.length === 0) warnings.push(`${options.name}: no objects ("[{"title": …}, …]") found.`);
+  if (entries.length === 0) warnings.push(`${name}: no objects ("[{"title": …}, …]") found.`);
   const cited = withCitedEntries(entries);
-  return {
-    title: titleOfName(options.name),
-    items: bibliographicItems(cited.entries),
-    sections: [],
-    skipped,
-    warnings: shortened([...outsideWarning(options.name, cited.outside), ...warnings]),
-  };
+  return bibliographyList(name, cited.entries, [...outsideWarning(name, cited.outside), ...warnings], skipped);
 }
 
 /** The list under `items` where there is one, else the list that the file is. */

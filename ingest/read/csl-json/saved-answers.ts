@@ -1,4 +1,6 @@
 /** Saved answers of OpenAlex and Semantic Scholar: a work, or a page of them. The sources' own mappings read them. */
+
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import { mapWorks } from '../../sources/openalex/mapping.ts';
 import { mapSingle } from '../../sources/semantic-scholar/mapping.ts';
 import type { CslLike } from '../csl/citation-js.ts';
@@ -34,8 +36,7 @@ export function savedEntry({ value = {}, line, raw }: JsonElement): Bibliographi
   if (mapped === undefined) return null;
   const { title, authors, year, venue, identifiers, url, type, publishedOn, abstract, ...record } = mapped.record;
   const { print, reportedCitationCount, retracted, notes } = record;
-  const known = <T extends object>(fields: T) =>
-    Object.fromEntries(Object.entries(fields).filter(([, field]) => field !== undefined && field !== noId));
+  const openalex = identifiers.openalex === noId ? null : identifiers.openalex;
   return {
     line,
     raw,
@@ -45,10 +46,16 @@ export function savedEntry({ value = {}, line, raw }: JsonElement): Bibliographi
     authors: authors.map(({ name }) => name),
     year,
     venue,
-    identifiers: known(identifiers),
+    identifiers: withoutEmpty({ ...identifiers, openalex }),
     urls: url === null ? [] : [url],
     prose: null,
-    details: { type, publishedOn, abstract, authors, ...known({ print, reportedCitationCount, retracted, notes }) },
+    details: {
+      type,
+      publishedOn,
+      abstract,
+      authors,
+      ...withoutEmpty({ print, reportedCitationCount, retracted, notes }),
+    },
     references: (mapped.references ?? []).map(({ record: _, order: __, ...reference }) => reference),
   };
 }

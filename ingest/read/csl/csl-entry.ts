@@ -3,9 +3,10 @@
  * as text, titles as lists, names in one piece.
  */
 
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifiersOfDoi, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
 import { editorName } from '../../../graph/model/name-parts.ts';
+import { asArray, asObject, isObject, withoutEmpty } from '../../../graph/model/objects.ts';
 import { type PrintDetails, paperTypes } from '../../../graph/model/paper.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import type { BibliographicDetails, BibliographicEntry } from '../entry/bibliographic-item.ts';
@@ -27,7 +28,7 @@ export interface CslContext {
   readonly label: string;
   readonly citationKey?: string | undefined;
   /** Decided by the file's own type where CSL has none that fits. */
-  readonly kind?: EntryKind;
+  readonly kind?: EntryKind | undefined;
   /** Found by the reader in fields that CSL does not have. */
   readonly identifiers?: Identifiers;
   readonly urls?: readonly string[];
@@ -71,31 +72,25 @@ export function cslEntry(item: CslLike, context: CslContext): BibliographicEntry
     ...(citationKey ? { citationKey } : {}),
   };
   const { kind, kindReason } = kindOf(item, entry, context);
-  const details = {
-    ...detailsOf(item, kind, context),
-    authors: people,
-    ...(own === undefined ? {} : { citationKey: own }),
-  };
-  const collections = context.collections ?? [];
-  return { ...entry, kind, kindReason, details, ...(collections.length === 0 ? {} : { collections }) };
+  const details = { ...detailsOf(item, kind, context), authors: people, ...withoutEmpty({ citationKey: own }) };
+  return { ...entry, kind, kindReason, details, ...withoutEmpty({ collections: context.collections }) };
 }
 
 function detailsOf(
   item: CslLike,
   kind: EntryKind,
-  { further, properNames = [], citedBy = '' }: CslContext,
+  { further, properNames, citedBy = '' }: CslContext,
 ): BibliographicDetails {
   const type = text(item.type) ?? '';
   const note = texts(item.note).map((each) => each.replace(pinnedKey, ''));
-  const abstract = plainText(text(item.abstract) ?? '');
   return {
     type: paperTypes.find((each) => each === type) ?? typesOfTypes[type] ?? typesOfKinds[kind] ?? 'document',
     publishedOn: dateOf(item),
-    abstract: abstract === '' ? null : abstract,
+    abstract: plainText(text(item.abstract) ?? '') || null,
     ...(/^\d{1,7}(?:\.0)?$/.test(citedBy) && { reportedCitationCount: Number(citedBy) }),
     print: {
       ...printDetails(item, { ...furtherCsl({ ...item, note }), ...further }),
-      ...(properNames.length === 0 ? {} : { properNames }),
+      ...withoutEmpty({ properNames }),
     },
   };
 }
@@ -105,7 +100,7 @@ function printDetails(item: CslLike, further: FurtherFields): PrintDetails {
   const number = text(item.number);
   const issue =
     text(item.issue) ??
-    ((item.type === 'article-journal' || item.type === 'report') && arxivIn(number) === null ? number : null);
+    ((item.type === 'article-journal' || item.type === 'report') && firstArxivId([number]) === null ? number : null);
   // The number of an article takes the place of its pages, as styles print it.
   const eid = text(item['article-number']);
   const pages = text(item.page)?.replace(/\s*[-–—]+\s*/g, '-') ?? eid;
@@ -114,34 +109,27 @@ function printDetails(item: CslLike, further: FurtherFields): PrintDetails {
   // The school of a thesis is its venue.
   const publisher = text(item['container-title']) === null && brought === venueOf(item) ? '' : brought;
   const editors = peopleOf(item.editor).flatMap((one) => [editorName(one), ...(one.andOthers ? ['others'] : [])]);
-  const others = {
-    place: text(item['publisher-place']),
-    series: text(item['collection-title']),
-    edition: text(item.edition),
-    isbn: text(item.ISBN),
-    genre: text(item.genre),
-  };
-  const known = Object.entries(others).flatMap(([field, value]) => {
-    const plain = plainText(value ?? '');
-    return plain === '' ? [] : [[field, plain]];
+  const plain = (field: string) => plainText(text(item[field]) ?? '');
+  return withoutEmpty({
+    volume,
+    issue,
+    pages,
+    publisher,
+    editors,
+    place: plain('publisher-place'),
+    series: plain('collection-title'),
+    edition: plain('edition'),
+    isbn: plain('ISBN'),
+    genre: plain('genre'),
+    more: Object.keys(more).length === 0 ? null : more,
   });
-  return {
-    ...(volume === null ? {} : { volume }),
-    ...(issue === null ? {} : { issue }),
-    ...(pages === null ? {} : { pages }),
-    ...(publisher === '' ? {} : { publisher }),
-    ...(editors.length === 0 ? {} : { editors }),
-    ...Object.fromEntries(known),
-    ...(Object.keys(more).length === 0 ? {} : { more }),
-  };
 }
 
 /** "1998-05" or "1998-05-01"; null when only the year is known. */
 function dateOf(item: CslLike): string | null {
   const { issued } = item;
   if (typeof issued === 'string') return /^\d{4}-\d\d(?:-\d\d)?(?!\d)/.exec(issued)?.[0] ?? null;
-  const parts = (issued as CslLike | undefined | null)?.['date-parts'];
-  const first: unknown = Array.isArray(parts) ? (parts as readonly unknown[])[0] : null;
+  const [first] = asArray(asObject(issued)['date-parts']);
   if (!Array.isArray(first) || first.length < 2) return null;
   const numbers = first.map(Number);
   const isDate = numbers.every((part, at) => part >= 1 && part <= [2100, 12, 31][at]!);
@@ -167,29 +155,28 @@ function kindOf(
 }
 
 function cslIdentifiers(item: CslLike): Identifiers {
-  const written = text(item.DOI);
-  const doi = written === null ? null : parseDoi(written);
-  const arxivOfDoi = doi === null ? null : parseArxivId(doi);
-  const pmid = /^\d+$/.exec(text(item.PMID) ?? '')?.[0];
+  const { doi, arxiv } = identifiersOfDoi(parseDoi(text(item.DOI) ?? ''));
   const pmcid = /^(?:PMC)?(\d+)$/i.exec(text(item.PMCID) ?? '')?.[1];
-  const arxiv = arxivOfDoi ?? arxivIn(text(item.note)) ?? arxivIn(venueOf(item)) ?? arxivIn(text(item.number), item);
-  return {
-    ...(doi === null || arxivOfDoi !== null ? {} : { doi }),
-    ...(arxiv === null ? {} : { arxiv }),
-    ...(pmid === undefined ? {} : { pmid }),
-    ...(pmcid === undefined ? {} : { pmcid: `PMC${pmcid}` }),
-  };
+  // A bare number is an arXiv id only in an item that arXiv published.
+  const isOfArxiv = /arxiv/i.test(`${text(item.publisher)} ${text(item['container-title'])}`);
+  const number = text(item.number) ?? '';
+  const numbered = (isOfArxiv ? parseArxivId(number) : null) ?? firstArxivId([number]);
+  return withoutEmpty({
+    doi,
+    arxiv: arxiv ?? firstArxivId([text(item.note), venueOf(item)]) ?? numbered,
+    pmid: /^\d+$/.exec(text(item.PMID) ?? '')?.[0],
+    pmcid: pmcid && `PMC${pmcid}`,
+  });
 }
 
-/** "arXiv:1706.03762" in running text; a bare number only in an item of arXiv's. */
-export function arxivIn(written: string | null, item?: CslLike): string | null {
-  if (written === null) return null;
-  if (item !== undefined && /arxiv/i.test(`${text(item.publisher) ?? ''} ${text(item['container-title']) ?? ''}`)) {
-    const bare = parseArxivId(written);
-    if (bare !== null) return bare;
+/** Finds the first arXiv id that is written as "arXiv:1706.03762" or as a URL in one of the texts. */
+export function firstArxivId(written: readonly (string | null)[]): string | null {
+  for (const one of written) {
+    const found = /\barxiv(?:\.org\/(?:abs|pdf)\/|\s*:\s*)([\w.-]+(?:\/\d{7})?)/i.exec(one ?? '')?.[1];
+    const id = found && parseArxivId(found.replace(/\.$/, ''));
+    if (id) return id;
   }
-  const found = /\barxiv(?:\.org\/(?:abs|pdf)\/|\s*:\s*)([\w.-]+(?:\/\d{7})?)/i.exec(written)?.[1];
-  return found === undefined ? null : parseArxivId(found.replace(/\.$/, ''));
+  return null;
 }
 
 /** Schools and institutes are where a thesis or report appeared; a paper appeared in what its publisher brought out. */
@@ -201,8 +188,7 @@ function venueOf(item: CslLike): string | null {
     text(item['event-title']) ??
     text(item.event) ??
     (broughtOutByVenue.test(text(item.type) ?? '') ? text(item.publisher) : null);
-  const plain = plainText(venue ?? '');
-  return plain === '' ? null : plain;
+  return plainText(venue ?? '') || null;
 }
 
 function yearOf(item: CslLike): number | null {
@@ -219,11 +205,9 @@ export function yearIn(date: unknown): number | null {
     const digits = /(?<!\d)(1[4-9]\d\d|20\d\d)(?!\d)/.exec(String(date))?.[1];
     return digits === undefined ? null : Number(digits);
   }
-  if (typeof date !== 'object' || date === null) return null;
-  const { 'date-parts': parts, raw, literal } = date as CslLike;
-  const first = Array.isArray(parts) ? (parts as readonly unknown[])[0] : null;
-  const year = yearIn(Array.isArray(first) ? first[0] : first);
-  return year ?? yearIn(raw ?? null) ?? yearIn(literal ?? null);
+  if (!isObject(date)) return null;
+  const [first] = asArray(date['date-parts']);
+  return yearIn(Array.isArray(first) ? first[0] : first) ?? yearIn(date.raw) ?? yearIn(date.literal);
 }
 
 /** The first text of a value that may be a list; null when there is none. */

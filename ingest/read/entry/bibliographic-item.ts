@@ -6,7 +6,7 @@ import { withBareDoi } from '../cited/bare-doi.ts';
 import { linkRole } from '../links/link-role.ts';
 import { itemKey, KeyRegister } from './item-key.ts';
 import { toMention } from './mention-links.ts';
-import type { CitedReference, PaperMention, ReadItem } from './read-item.ts';
+import type { CitedReference, PaperMention, ReadItem, ReadListResult, SkippedItem } from './read-item.ts';
 
 /** What a bibliography says of one of its entries. */
 export interface BibliographicEntry {
@@ -140,7 +140,18 @@ function rawText(raw: string): string {
   return text.length > longestRaw ? `${text.slice(0, longestRaw)}…` : text;
 }
 
-/** The first warnings, and how many there are more. */
+/** The result of reading a bibliography, which has no title or sections of its own. */
+export function bibliographyList(
+  name: string,
+  entries: readonly BibliographicEntry[],
+  warnings: readonly string[],
+  skipped: readonly SkippedItem[] = [],
+): ReadListResult {
+  const items = bibliographicItems(entries);
+  return { title: titleOfName(name), items, sections: [], skipped, warnings: shortened(warnings) };
+}
+
+/** Returns the first warnings, followed by the number of the others. */
 export function shortened(warnings: readonly string[]): string[] {
   if (warnings.length <= mostWarnings) return [...warnings];
   return [...warnings.slice(0, mostWarnings), `… and ${warnings.length - mostWarnings} more of this kind.`];

@@ -4,6 +4,7 @@
  */
 import { StemmaError } from '../../../graph/model/errors.ts';
 import { printNumber } from '../../../graph/model/print-number.ts';
+import { lineCounter } from './line-counter.ts';
 
 /**
  * Characters. remark takes about 5 s and 400 MB for a megabyte of dense list (measured on 2 cores), four times that in
@@ -39,7 +40,7 @@ export function checkListText(text: string, name: string, limit: number): string
   if (text.length > limit) throw tooLarge(name, text.length, 'characters', limit);
   refuseBinary(text, name);
   const nul = text.indexOf('\u0000');
-  if (nul >= 0) throw notText(name, `line ${lineOf(text, nul)} contains a NUL character, so it is a binary file`);
+  if (nul >= 0) throw notText(name, `line ${lineCounter(text)(nul)} contains a NUL character, so it is a binary file`);
   if (replacementShare(text) > 0.01) throw notText(name, 'it is not valid UTF-8');
   const clean = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   refuseAbsurdNesting(clean, name);
@@ -102,10 +103,6 @@ function nesting(text: string, start: number, stop: number): number {
 function replacementShare(text: string): number {
   if (!text.includes('\uFFFD')) return 0;
   return (text.split('\uFFFD').length - 1) / text.length;
-}
-
-function lineOf(text: string, at: number): number {
-  return text.slice(0, at).split('\n').length;
 }
 
 function notText(name: string, what: string): StemmaError {

@@ -1,5 +1,11 @@
 /** Finds every DOI, arXiv id and PMID in a text, so that none is lost: each ends on an entry or in a warning. */
-import { type Identifiers, identifierKeys, parseArxivId, parseIdentifier } from '../../../graph/model/identifiers.ts';
+import {
+  type Identifiers,
+  identifierKeys,
+  identifiersOfKey,
+  parseArxivId,
+  parseIdentifier,
+} from '../../../graph/model/identifiers.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import type { PaperMention, ReadItem } from './read-item.ts';
 
@@ -19,7 +25,7 @@ const written = new RegExp(
   'gi',
 );
 
-export function withoutInvisible(text: string): string {
+function withoutInvisible(text: string): string {
   return text.replace(invisible, '');
 }
 
@@ -44,11 +50,6 @@ export function withoutIdentifiers(text: string): string {
   return withoutInvisible(text)
     .replace(written, '')
     .replace(/\(\)|\[\]|<>/g, '');
-}
-
-export function identifiersOfKey(key: string | null): Identifiers {
-  const colon = key?.indexOf(':') ?? -1;
-  return key === null || key.startsWith('title:') ? {} : { [key.slice(0, colon)]: key.slice(colon + 1) };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Reads XML one record at a time, so that a large file never becomes one tree. Entities of a DTD are not expanded. */
 import { createRequire } from 'node:module';
 import { StemmaError } from '../../../graph/model/errors.ts';
+import { lineCounter } from './line-counter.ts';
 
 export interface XmlElement {
   /** Without its namespace prefix. */
@@ -59,16 +60,6 @@ export function mapElements<T>(
   );
   parser.end(xml);
   return results;
-}
-
-/** Line numbers, from 1, for offsets that only grow. */
-export function lineCounter(text: string): (offset: number) => number {
-  let line = 1;
-  let end = text.indexOf('\n');
-  return (offset) => {
-    for (; end >= 0 && end < offset; end = text.indexOf('\n', end + 1)) line++;
-    return line;
-  };
 }
 
 /** The descendants at a path such as `titles/title`; `*` stands for any name. */

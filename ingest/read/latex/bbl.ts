@@ -1,5 +1,6 @@
 /** Reads the bibliography of a LaTeX document: BibTeX's `\bibitem`s, in a `.bbl` or a `.tex` file, and biber's `\entry`s. */
 
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import { withJournalNames } from '../bibtex/journal-macros.ts';
 import { ReferenceReader } from '../citation/reference-reader.ts';
 import { verbatim } from '../csl/bibtex-latex.ts';
@@ -7,7 +8,7 @@ import { citationJs } from '../csl/citation-js.ts';
 import { latexText } from '../csl/further-fields.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { TextFormat } from '../entry/format.ts';
-import { lineCounter } from '../entry/xml.ts';
+import { lineCounter } from '../entry/line-counter.ts';
 import { type Fields, pickFields } from '../records/fields.ts';
 import { recordList } from '../records/record-list.ts';
 import { readTextLine } from '../text/plain-text.ts';
@@ -100,8 +101,7 @@ function bibitemFields(item: string, reader: ReferenceReader): Fields {
     url: links.match(/https?:\/\/[^\s\\]*[^\s\\.,]/g)?.join(' '),
   };
   if (found.authors && read.reading?.hasMoreAuthors) found.authors += 'others';
-  const known = Object.fromEntries(Object.entries(found).filter(([, value]) => value));
-  return { ...known, ...pickFields(fieldNames, marked), citation, citationKey };
+  return { ...withoutEmpty(found), ...pickFields(fieldNames, marked), citation, citationKey };
 }
 
 /** The block of a book goes on with its volume or edition, and that of a web page with its year. */

@@ -1,4 +1,6 @@
 /** The text exports of RefWorks, NoteExpress (both also from CNKI), the Cochrane Library, Ovid and Scopus. */
+
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import { readNumbers } from '../../../graph/names/printed-numbers.ts';
 import { yearIn } from '../citation/publication.ts';
 import type { TextFormat } from '../entry/format.ts';
@@ -148,8 +150,13 @@ function sourceFields(source: string): Fields {
     /[.,]? (?:\d+\b(?! \p{L})|\(no pag|Vol\b|pp?\. |art\. no|Conference: |(?:Jan|Feb|Ma[ry]|Apr|Ju[nl]|Aug|Sep|Oct|Nov|Dec)[\w/]* \d)|[.,]? ?$/u,
   );
   const { volume, issue, pages } = readNumbers(source.slice(end));
-  const found = { venue: source.slice(0, end), year: yearIn(source.slice(end))?.toString(), volume, issue, pages };
-  return Object.fromEntries(Object.entries(found).filter(([, value]) => value));
+  return withoutEmpty({
+    venue: source.slice(0, end),
+    year: yearIn(source.slice(end))?.toString(),
+    volume,
+    issue,
+    pages,
+  });
 }
 
 const scopusTags = {
@@ -177,13 +184,7 @@ export const scopusText: TextFormat = {
       const [, year, source = ''] =
         /^\((\d{4})\) (.*?)(?:[.,] Cited \d+ times?\.)?$/.exec(tags.get('PLACE')?.[0] ?? '') ?? [];
       const [authors = '', references] = [tags.get('NAMES')?.[0], tags.get('REFERENCES')?.[0]];
-      return {
-        ...sourceFields(source),
-        ...(year && { year }),
-        authors,
-        ...pick(scopusTags, tags),
-        ...(references && { references }),
-      };
+      return { ...sourceFields(source), authors, ...withoutEmpty({ year, references }), ...pick(scopusTags, tags) };
     },
   }),
 };

@@ -1,7 +1,9 @@
 /** PubMed's "Summary (text)", one citation a paragraph, and "Abstract (text)", one field a paragraph. */
+
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import type { TextFormat } from '../entry/format.ts';
-import { lineCounter } from '../entry/xml.ts';
+import { lineCounter } from '../entry/line-counter.ts';
 import type { FieldRecord, Fields } from './fields.ts';
 import { recordList } from './record-list.ts';
 
@@ -50,7 +52,7 @@ function toRecord({ line, paragraphs }: { line: number; paragraphs: string[] }):
     pmid: [...all.matchAll(/\bPMID: (\d+)/g)].at(-1)?.[1],
     pmcid: /\bPMCID: (PMC\d+)/.exec(all)?.[1],
   };
-  return { line, fields: Object.fromEntries(Object.entries(found).filter(([, value]) => value)) };
+  return { line, fields: withoutEmpty(found) };
 }
 
 /** Books and other forms are read as printed references. */

@@ -1,5 +1,5 @@
 /** A row of a table or a record of an export as the entry of a bibliography. */
-import { type Identifiers, parseArxivId, parseIdentifier } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifiersOfKey, parseArxivId, parseIdentifier } from '../../../graph/model/identifiers.ts';
 import type { CslLike } from '../csl/citation-js.ts';
 import { cslEntry } from '../csl/csl-entry.ts';
 import type { BibliographicEntry } from '../entry/bibliographic-item.ts';
@@ -125,9 +125,8 @@ export function unclearYear({ date = '', year: written = date }: Fields, year: n
 function identifiersOf({ id = '', arxiv = '', doi = '' }: Fields): Identifiers {
   // "W1" and "1901.0001" are more likely a table's own numbering.
   const key = /[/:]|^W\d{6}/.test(id) ? parseIdentifier(id) : null;
-  const [, scheme, value] = /^(?!title)(\w+):(.+)$/.exec(key ?? '') ?? [];
   const preprint = parseArxivId(arxiv) ?? parseArxivId(doi);
-  return { ...(scheme && { [scheme]: value }), ...(preprint && { arxiv: preprint }) };
+  return { ...identifiersOfKey(key), ...(preprint && { arxiv: preprint }) };
 }
 
 function listed(text = ''): string[] {

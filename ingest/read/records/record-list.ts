@@ -4,7 +4,7 @@ import { parseDoi } from '../../../graph/model/identifiers.ts';
 import { checkLength } from '../../../graph/model/input-limits.ts';
 import { withBareDoi } from '../cited/bare-doi.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
-import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
+import { type BibliographicEntry, bibliographyList } from '../entry/bibliographic-item.ts';
 import type { CitedReference, ReadListResult } from '../entry/read-item.ts';
 import { dateOrderOf, needsDateOrder } from './dates.ts';
 import type { FieldRecord } from './fields.ts';
@@ -36,8 +36,7 @@ export function recordList(
       problemsOf(record, entries[at]!).map((text) => `${name}, line ${record.line}: ${text}`),
     ),
   ];
-  const items = bibliographicItems(entries);
-  return { title: titleOfName(name), items, sections: [], skipped: [], warnings: shortened(warnings) };
+  return bibliographyList(name, entries, warnings);
 }
 
 export function outsideWarning(name: string, count: number): string[] {

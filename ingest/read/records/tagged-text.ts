@@ -1,4 +1,6 @@
 /** Exports with a tag before each value: Web of Science plain text, PubMed (MEDLINE, `.nbib`) and EndNote (`.enw`). */
+
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import type { TextFormat } from '../entry/format.ts';
 import { pickFields, wosTags } from './fields.ts';
 import { readerOf } from './tagged-reader.ts';
@@ -53,12 +55,7 @@ export const medline: TextFormat = {
       const type = !tags.has('BTI') ? 'Journal Article' : tags.has('TI') ? 'Book Chapter' : 'Book';
       // A work without an English title has its own in TT.
       if (/^\[not available\]/i.test(tags.get('TI')?.[0] ?? '') && tags.has('TT')) tags.set('TI', tags.get('TT')!);
-      return {
-        ...pickFields(medlineTags, (tag) => tags.get(tag)),
-        type,
-        ...(doi && { doi }),
-        ...(articleNumber && { articleNumber }),
-      };
+      return { ...pickFields(medlineTags, (tag) => tags.get(tag)), type, ...withoutEmpty({ doi, articleNumber }) };
     },
   }),
 };

@@ -1,13 +1,14 @@
 /** Reads a bibliography in RIS: one record, one item. citation-js knows types and tags and gets one record at a time. */
 
 import { isIssn } from '../../../graph/model/further-fields.ts';
-import { type Identifiers, parseArxivId, parseDoi } from '../../../graph/model/identifiers.ts';
+import { type Identifiers, identifiersOfDoi, parseDoi } from '../../../graph/model/identifiers.ts';
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import type { EntryKind } from '../../../graph/model/reading-list.ts';
 import { citedReferenceReader } from '../cited/cited-references.ts';
 import { type CslLike, risToCsl } from '../csl/citation-js.ts';
-import { arxivIn, cslEntry, yearIn } from '../csl/csl-entry.ts';
+import { cslEntry, firstArxivId, yearIn } from '../csl/csl-entry.ts';
 import { furtherRis } from '../csl/further-fields.ts';
-import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
+import { type BibliographicEntry, bibliographyList } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import { splitPeople } from '../entry/people.ts';
 import type { ReadListResult } from '../entry/read-item.ts';
@@ -45,12 +46,9 @@ const yearTags = ['PY', 'Y1', 'DA', 'Y2'];
 // What the paper is told by; the rest (abstracts, keywords, addresses) is not parsed.
 const parsedTags = new Set(`TY TI T1 CT BT ST T2 T3 JF JO JA J2 PB`.split(' '));
 
-/**
- * @param options.name file name or address, for messages and as the list's title
- * @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies
- */
-export function readRisList(text: string, options: { readonly name: string }): ReadListResult {
-  const file = splitRis(checkBibliographyText(text, options.name));
+/** @throws StemmaError `bad-input` for what is no text, `too-large` beyond the limit of bibliographies */
+export function readRisList(text: string, { name }: { readonly name: string }): ReadListResult {
+  const file = splitRis(checkBibliographyText(text, name));
   const warnings: string[] = [];
   const readCited = citedReferenceReader();
   const entries = file.records.map((record) => {
@@ -62,24 +60,17 @@ export function readRisList(text: string, options: { readonly name: string }): R
       notes.filter((note) => note !== cited),
     );
     const { entry, problems } = readRecord({ ...record, tags });
-    for (const problem of problems)
-      warnings.push(`${options.name}, line ${record.line}: ${entry.kindReason}: ${problem}`);
+    for (const problem of problems) warnings.push(`${name}, line ${record.line}: ${entry.kindReason}: ${problem}`);
     return cited === undefined ? entry : { ...entry, references: readCited(cited.replace('References: ', '')) };
   });
   const stray = file.strays[0];
   if (stray !== undefined) {
     warnings.push(
-      `${options.name}, line ${stray.line}: ${file.strays.length} line(s) outside of records ("TY  - " to "ER  - ") are not read.`,
+      `${name}, line ${stray.line}: ${file.strays.length} line(s) outside of records ("TY  - " to "ER  - ") are not read.`,
     );
   }
-  if (entries.length === 0) warnings.push(`${options.name}: no records ("TY  - JOUR") found.`);
-  return {
-    title: titleOfName(options.name),
-    items: bibliographicItems(entries),
-    sections: [],
-    skipped: [],
-    warnings: shortened(warnings),
-  };
+  if (entries.length === 0) warnings.push(`${name}: no records ("TY  - JOUR") found.`);
+  return bibliographyList(name, entries, warnings);
 }
 
 function readRecord(record: RisRecord): { readonly entry: BibliographicEntry; readonly problems: readonly string[] } {
@@ -87,14 +78,13 @@ function readRecord(record: RisRecord): { readonly entry: BibliographicEntry; re
   const problems: string[] = [];
   const type = (tags.get('TY')?.[0] ?? '').toUpperCase().replace(/^JOURN$/, 'JOUR');
   const csl = completed(fromCitationJs(type, tags, problems), type, tags);
-  const kind = kindsOfTypes[type];
   const id = tags.get('ID')?.[0];
   const entry = cslEntry(csl, {
     line: record.line,
     raw: record.raw,
     label: `TY ${type}${id === undefined ? '' : ` ${id}`}`,
     citationKey: id,
-    ...(kind === undefined ? {} : { kind }),
+    kind: kindsOfTypes[type],
     identifiers: identifiersOf(tags),
     citedBy: /\b(?:Cited By ?|Times Cited[^:]{0,60}): ?(\d+)/.exec(tags.get('N1')?.join(' ') ?? '')?.[1],
     prose: notesIn(tags),
@@ -121,8 +111,6 @@ function fromCitationJs(type: string, tags: Tags, problems: string[]): CslLike {
 /** What citation-js leaves out for tags that its dialect does not expect, taken from the tags themselves. */
 function completed(csl: CslLike, type: string, tags: Tags): CslLike {
   const first = (names: readonly string[]) => names.flatMap((name) => tags.get(name) ?? [])[0];
-  const title = first(titleTags);
-  const venue = first(venueTags);
   const names = (...all: string[]) =>
     all
       .map((tag) => tags.get(tag))
@@ -134,8 +122,8 @@ function completed(csl: CslLike, type: string, tags: Tags): CslLike {
   return {
     ...csl,
     editor: names(...ofBook, 'A2', 'ED'),
-    ...(title === undefined ? {} : { title }),
-    ...(venue === undefined || csl['container-title'] !== undefined ? {} : { 'container-title': venue }),
+    title: first(titleTags) ?? csl.title,
+    'container-title': csl['container-title'] ?? first(venueTags),
     author: type === 'EDBOOK' ? [] : names('AU', 'A1'),
     ...printedTags(type, first),
     issued: dateIn(tags) ?? year.find((each) => each !== null) ?? csl.issued ?? null,
@@ -156,7 +144,7 @@ function dateIn(tags: Tags): string | null {
 /** Tags that are kept and not compared. */
 function printedTags(type: string, first: (names: readonly string[]) => string | undefined): CslLike {
   const [start, end] = [first(['SP']), first(['EP'])];
-  const found = {
+  return withoutEmpty({
     volume: first(['VL']),
     issue: first(['IS', 'CP']),
     page: start !== undefined && end !== undefined && start !== end ? `${start}-${end}` : start,
@@ -168,8 +156,7 @@ function printedTags(type: string, first: (names: readonly string[]) => string |
     ...serial(first(['SN']), type),
     'article-number': /^\S*\d\S*$/.exec(first(['C7'])?.replace(/^(?:doi|PMC).*/i, '') ?? '')?.[0],
     genre: parseDoi(first(['M3']) ?? '') === null ? first(['M3']) : undefined,
-  };
-  return Object.fromEntries(Object.entries(found).filter(([, value]) => value !== undefined));
+  });
 }
 
 /** What the owner wrote; databases put identifiers and counts into the same tags. */
@@ -189,17 +176,8 @@ function serial(number: string | undefined, type: string): CslLike {
 function identifiersOf(tags: Tags): Identifiers {
   const values = (names: readonly string[]) => names.flatMap((name) => tags.get(name) ?? []);
   const dois = [...values(['DO', 'M3', 'L3']), ...values(['N1', 'C7', 'M1']).filter((note) => /^\s*doi\b/i.test(note))];
-  const doi = dois.map(parseDoi).find((each) => each !== null);
-  const arxivOfDoi = doi === undefined ? null : parseArxivId(doi);
-  const arxiv =
-    arxivOfDoi ??
-    values(['AN', 'M1', 'C1', 'N1', 'JO', 'T2'])
-      .map((value) => arxivIn(value))
-      .find((id) => id !== null);
-  return {
-    ...(doi === undefined || arxivOfDoi !== null ? {} : { doi }),
-    ...(arxiv === undefined || arxiv === null ? {} : { arxiv }),
-  };
+  const { doi, arxiv } = identifiersOfDoi(dois.map(parseDoi).find(Boolean));
+  return withoutEmpty({ doi, arxiv: arxiv ?? firstArxivId(values(['AN', 'M1', 'C1', 'N1', 'JO', 'T2'])) });
 }
 
 function urlsIn(value: string): string[] {

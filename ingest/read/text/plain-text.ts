@@ -2,14 +2,19 @@
  * Reads a list in plain text: on each line an identifier, an address, a printed reference, or a title. Numbered references
  * may go over several lines; a line that ends in a colon, or is underlined, is a heading.
  */
-import { type Identifiers, parseArxivId, parsePaperIdentifier } from '../../../graph/model/identifiers.ts';
+import {
+  type Identifiers,
+  identifiersOfKey,
+  parseArxivId,
+  parsePaperIdentifier,
+} from '../../../graph/model/identifiers.ts';
 import { isIdentifier } from '../citation/clean-text.ts';
 import { ReferenceReader } from '../citation/reference-reader.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import { entryKind } from '../entry/entry-kind.ts';
 import type { CitationReading, ReadItem, ReadListResult, SectionHeading } from '../entry/read-item.ts';
-import { identifiersOfKey, lostIdentifiers } from '../entry/written-identifiers.ts';
+import { lostIdentifiers } from '../entry/written-identifiers.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import { linkRole } from '../links/link-role.ts';
 import { withoutNoteSyntax } from '../pattern/note-syntax.ts';

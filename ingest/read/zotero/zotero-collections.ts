@@ -1,4 +1,5 @@
 import { addTo } from '../../../graph/model/group-by.ts';
+import { asArray, asObject } from '../../../graph/model/objects.ts';
 
 /** Zotero's collections: which an item is in, each with those around it. */
 export interface ZoteroCollection {
@@ -41,8 +42,7 @@ export function collectionsInJson(text: string): CollectionPaths {
 }
 
 function toCollection(key: string, value: unknown): ZoteroCollection[] {
-  if (typeof value !== 'object' || value === null) return [];
-  const { name, collections, items } = value as Readonly<Record<string, unknown>>;
-  const keys = (list: unknown) => (Array.isArray(list) ? list.map(String) : []);
+  const { name, collections, items } = asObject(value);
+  const keys = (list: unknown) => asArray(list).map(String);
   return typeof name === 'string' ? [{ key, name, collections: keys(collections), items: keys(items) }] : [];
 }

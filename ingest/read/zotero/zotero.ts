@@ -1,6 +1,7 @@
 /** Items of Zotero's own JSON (its API's, and "Better BibTeX JSON") as CSL items. */
 
 import { months } from '../../../graph/model/months.ts';
+import { asArray, isObject, type JsonObject } from '../../../graph/model/objects.ts';
 import { withoutMarkup } from '../../titles.ts';
 import type { CslLike } from '../csl/citation-js.ts';
 import { type CslContext, cslEntry } from '../csl/csl-entry.ts';
@@ -59,17 +60,17 @@ const editing = new Set(['editor', 'seriesEditor', 'translator', 'reviewedAuthor
 const parts = new Set(['attachment', 'note', 'annotation']);
 
 /** Whether the object is an item as Zotero writes it. */
-export function isZoteroItem(value: Readonly<Record<string, unknown>>): boolean {
+export function isZoteroItem(value: JsonObject): boolean {
   return typeof itemOf(value).itemType === 'string';
 }
 
 /** Whether it is a note or a file of another item. */
-export function isZoteroPart(value: Readonly<Record<string, unknown>>): boolean {
+export function isZoteroPart(value: JsonObject): boolean {
   return parts.has(String(itemOf(value).itemType));
 }
 
 export function zoteroEntry(
-  value: Readonly<Record<string, unknown>>,
+  value: JsonObject,
   context: Pick<CslContext, 'line' | 'raw' | 'collections'>,
 ): BibliographicEntry {
   const csl = zoteroToCsl(value);
@@ -89,34 +90,25 @@ export function zoteroEntry(
 }
 
 /** Notes are HTML. */
-function notesOf({ notes }: Readonly<Record<string, unknown>>): string {
-  const texts = (Array.isArray(notes) ? (notes as readonly unknown[]) : []).map((each) =>
-    typeof each === 'object' && each !== null ? (each as { readonly note?: unknown }).note : each,
-  );
-  return texts
-    .flatMap((text) =>
-      typeof text === 'string' ? [withoutMarkup(text.replace(/<\/(?:p|li|h\d|div)>|<br\s*\/?>/gi, ' '))] : [],
-    )
+function notesOf({ notes }: JsonObject): string {
+  return textsIn(notes, 'note')
+    .map((html) => withoutMarkup(html.replace(/<\/(?:p|li|h\d|div)>|<br\s*\/?>/gi, ' ')))
     .join(' ')
     .replace(/\s+/g, ' ')
     .trim();
 }
 
-function tagsOf({ tags }: Readonly<Record<string, unknown>>): string[] {
-  const all = Array.isArray(tags) ? (tags as readonly unknown[]) : [];
-  const names = all.map((each) =>
-    typeof each === 'object' && each !== null ? (each as { readonly tag?: unknown }).tag : each,
-  );
-  return names.filter((name): name is string => typeof name === 'string' && name.trim() !== '');
+/** Zotero writes each note or tag as a text, or as an object that has the text in this field. */
+function textsIn(list: unknown, field: string): string[] {
+  const values = asArray(list).map((each) => (isObject(each) ? each[field] : each));
+  return values.filter((value): value is string => typeof value === 'string' && value.trim() !== '');
 }
 
-function zoteroToCsl(value: Readonly<Record<string, unknown>>): CslLike {
+function zoteroToCsl(value: JsonObject): CslLike {
   const item = itemOf(value);
   const first = (names: readonly string[]) =>
     names.map((name) => item[name]).find((each) => each !== undefined && each !== '');
-  const creators = (Array.isArray(item.creators) ? (item.creators as readonly unknown[]) : []).filter(
-    (creator): creator is Readonly<Record<string, unknown>> => typeof creator === 'object' && creator !== null,
-  );
+  const creators = asArray(item.creators).filter(isObject);
   const names = (isWanted: (role: string) => boolean) =>
     creators
       .filter(({ creatorType }) => isWanted(String(creatorType ?? 'author')))
@@ -140,7 +132,7 @@ function zoteroToCsl(value: Readonly<Record<string, unknown>>): CslLike {
     note: [typeof item.archiveID === 'string' ? item.archiveID : '', ...extraLines(item.extra).filter(isNote)].join(
       ' ',
     ),
-    keyword: tagsOf(item),
+    keyword: textsIn(item.tags, 'tag'),
     edition: item.edition,
     'publisher-place': item.place,
     'collection-title': item.series ?? item.seriesTitle,
@@ -164,9 +156,8 @@ function isoMonth(date: unknown): unknown {
 }
 
 /** The API wraps an item's fields in `data`. */
-function itemOf(value: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
-  const { data } = value;
-  return typeof data === 'object' && data !== null ? (data as Readonly<Record<string, unknown>>) : value;
+function itemOf(value: JsonObject): JsonObject {
+  return isObject(value.data) ? value.data : value;
 }
 
 /** "DOI: 10.1/x" on a line of its own in the field "Extra". */
@@ -177,8 +168,7 @@ function extraField(extra: unknown, name: string): string | undefined {
 
 /** Text of several lines, or a list of them. */
 function extraLines(extra: unknown): string[] {
-  const lines: readonly unknown[] = typeof extra === 'string' ? extra.split('\n') : Array.isArray(extra) ? extra : [];
-  return lines.filter((line): line is string => typeof line === 'string');
+  return typeof extra === 'string' ? extra.split('\n') : asArray(extra).filter((line) => typeof line === 'string');
 }
 
 /** Whether it is no field of its own. */
