@@ -31,9 +31,21 @@ export function jsonElements(text: string, from = 0): JsonElement[] {
 
 function element(raw: string, line: number): JsonElement {
   try {
-    return { line, raw, value: JSON.parse(raw) as JsonObject, problem: null };
+    return { line, raw, value: parseLoosely(raw), problem: null };
   } catch (error) {
     return { line, raw, value: undefined, problem: messageOf(error) };
+  }
+}
+
+/** Strings are matched too, so that nothing inside them is replaced. */
+const looseSyntax = /("[^"\\]*(?:\\.[^"\\]*)*"?)|(,)(?=\s*[}\]])|NaN|-?Infinity/g;
+
+/** Also accepts Python's `NaN` and `Infinity`, as null, and a comma before a closing bracket. */
+function parseLoosely(json: string): JsonObject {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return JSON.parse(json.replace(looseSyntax, (_, quoted, comma) => quoted ?? (comma ? ' ' : 'null')));
   }
 }
 

@@ -12,8 +12,8 @@ import type { JsonElement } from './csl-json-elements.ts';
 
 /** A stored list reads the same in every year. */
 const context = { thisYear: 2099 };
-/** Stands in where the request selected other fields than the id. */
-const noId = 'W0';
+/** Placeholders for the id and the title, which the mappings require and a saved work may lack. */
+const [noId, noTitle] = ['W0', '(no title)'];
 
 /** The works on a page of results, else the element itself. */
 export function worksIn(element: JsonElement): JsonElement[] {
@@ -27,12 +27,14 @@ export function worksIn(element: JsonElement): JsonElement[] {
   });
 }
 
-/** Null for an object of another kind, and for one without a title. */
+/** Reads a work of OpenAlex or Semantic Scholar. Returns null for an object of another kind. */
 export function savedEntry({ value = {}, line, raw }: JsonElement): BibliographicEntry | null {
   const isOpenAlex =
     /openalex\.org\/W/i.test(String(value.id)) || 'authorships' in value || 'referenced_works' in value;
   if (!isOpenAlex && !('paperId' in value)) return null;
-  const [mapped] = (isOpenAlex ? mapWorks({ id: noId, ...value }, context) : mapSingle(value, context)).items;
+  // The mappings drop a work without a title, but its identifiers can still be looked up.
+  const work = { id: noId, ...value, title: value.title || value.display_name || noTitle };
+  const [mapped] = (isOpenAlex ? mapWorks : mapSingle)(work, context).items;
   if (mapped === undefined) return null;
   const { title, authors, year, venue, identifiers, url, type, publishedOn, abstract, ...record } = mapped.record;
   const { print, reportedCitationCount, retracted, notes } = record;
@@ -42,7 +44,7 @@ export function savedEntry({ value = {}, line, raw }: JsonElement): Bibliographi
     raw,
     kind: kindsOfTypes[type] ?? 'paper',
     kindReason: `${isOpenAlex ? 'OpenAlex' : 'Semantic Scholar'} ${type}`,
-    title,
+    title: title === noTitle ? '' : title,
     authors: authors.map(({ name }) => name),
     year,
     venue,

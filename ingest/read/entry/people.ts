@@ -1,6 +1,7 @@
 /** Names as databases and spreadsheets write them: "Berg AB", "BERG, AB", "Berg, Anna (5652)", several in one cell. */
 
 import { type CslName, guessName, isUnnamed, others, withoutOthers } from '../../../graph/model/name-parts.ts';
+import { withoutMarkup } from '../../titles.ts';
 import { isGiven } from '../citation/name-forms.ts';
 
 const initials = String.raw`(?:\p{Lu}\.?[ -]{0,2}){1,5}`;
@@ -14,7 +15,8 @@ const maxNameLength = 300;
 
 /** The people of a cell, with `others` at the end if the list is cut short. */
 export function readPeople(cell = ''): CslName[] {
-  const names = splitPeople(cell.replace(/ ?\((?:\d+|[^\s()@]+@[^\s()]+)\)/g, ''), 'several');
+  const text = cell.includes('</') ? withoutMarkup(cell) : cell;
+  const names = splitPeople(text.replace(/ ?\((?:\d+|[^\s()@]+@[^\s()]+)\)/g, ''), 'several');
   const people = names.flatMap((name) => readPerson(name) ?? []);
   const last = names.at(-1) ?? '';
   return people.length > 0 && (isUnnamed(last) || withoutOthers(last) !== last) ? [...people, others] : people;

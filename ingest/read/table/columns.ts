@@ -9,17 +9,20 @@ export type Columns = ReadonlyMap<Field, readonly number[]>;
 type Cells = readonly string[];
 
 const byHeader = namesByField(columnHeaders);
-const byTag = namesByField(wosTags);
+const byTag = namesByField(wosTags).map(([field, tags]) => [field, tags.map((tag) => tag.toLowerCase())] as const);
 const missingValue = /^(?:NA|#?N\/A|n\/a|NaN|nan|null|NULL|None|\\N|[-–—?]+)$/;
 
+/** Scripts turn the tags into lower case. "Ti" and "Au" are chemical elements. */
 export function isWosHeader(cells: Cells): boolean {
-  return cells.includes('TI') && cells.includes('AU');
+  return (cells.includes('TI') && cells.includes('AU')) || (cells.includes('ti') && cells.includes('au'));
 }
 
 export function namedColumns(header: Cells): Columns {
   const isWos = isWosHeader(header);
   // A remark in brackets is no part of the name: "Title (English)", "Author(s)".
-  const names = isWos ? header : header.map((cell) => foldHeader(cell.replace(/(?<=.)[([][^()[\]]*[)\]]$/, '')));
+  const names = header.map((cell) =>
+    isWos ? cell.toLowerCase() : foldHeader(cell.replace(/(?<=.)[([][^()[\]]*[)\]]$/, '')),
+  );
   const columns = new Map<Field, number[]>();
   for (const [field, known] of isWos ? byTag : byHeader) {
     const found = known.map((name) => names.indexOf(name)).filter((at) => at >= 0);
@@ -59,13 +62,27 @@ function valueIn(cell: string, field: Field): string {
   return cell.startsWith('[') ? `${values.join(';')};` : (values[0] ?? '');
 }
 
+const numberFields: ReadonlySet<Field> = new Set([
+  'volume',
+  'issue',
+  'pages',
+  'firstPage',
+  'lastPage',
+  'articleNumber',
+]);
+
+/** pandas writes 34 as "34.0" in a column that has empty cells, and East Asian keyboards type "３４". */
+function plainNumber(cell: string): string {
+  return cell.replace(/[０-９]/g, (digit) => digit.normalize('NFKC')).replace(/^(\d+)\.0+$/, '$1');
+}
+
 export function fieldsOfRow(cells: Cells, columns: Columns): Fields {
   const fields: Fields = {};
   for (const [field, places] of columns) {
     const at = places.find((place) => cells[place] && !missingValue.test(cells[place]));
     if (at === undefined) continue;
     const value = field === 'url' ? places.map((place) => cells[place]).join(' ') : valueIn(cells[at]!, field);
-    if (value !== '') fields[field] = value;
+    if (value !== '') fields[field] = numberFields.has(field) ? plainNumber(value) : value;
   }
   return fields;
 }

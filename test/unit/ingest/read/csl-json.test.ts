@@ -49,6 +49,26 @@ describe('JSON bibliographies', () => {
     expect(unclosed.items).toHaveLength(3);
   });
 
+  it("take Python's NaN for a missing value and pass over a last comma, but change no text", () => {
+    const { items, warnings } = read('[{"title": "NaN, ] and \\"Infinity\\"", "volume": NaN, "year": 2011, }]');
+    expect(items[0].mentions[0]).toMatchObject({ title: 'NaN, ] and "Infinity"', year: 2011, print: {} });
+    expect(warnings).toEqual([]);
+  });
+
+  it('keep the identifiers of a saved work without a title', () => {
+    const { items, warnings } = read([
+      { paperId: 'b'.repeat(40), title: null, externalIds: { DOI: '10.4321/holm' } },
+      { id: 'https://openalex.org/W7', title: null },
+      { id: 'https://openalex.org/W8', title: '', display_name: 'Salt wedges' },
+    ]);
+    expect(items.map(({ mentions: [{ title, identifiers }] }) => [title, identifiers])).toEqual([
+      ['', { doi: '10.4321/holm', s2: 'b'.repeat(40) }],
+      ['', { openalex: 'W7' }],
+      ['Salt wedges', { openalex: 'W8' }],
+    ]);
+    expect(warnings).toHaveLength(2);
+  });
+
   it("read Zotero's items, and leave its notes and files out", () => {
     const zotero = {
       collections: { c: { items: [1, 2] } },

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { toAuthor } from '../../../../graph/model/name-parts.ts';
 import { decodeBytes, decodeStream } from '../../../../ingest/read/entry/encoding.ts';
 import { readPeople } from '../../../../ingest/read/entry/people.ts';
+import { readListText } from '../../../../ingest/read/read-list-text.ts';
 import { dateOrderOf, readDate } from '../../../../ingest/read/records/dates.ts';
 import { linkTo, sheetOf, workbookOf } from '../../../support/office-files.ts';
 import { readFileOf } from '../../../support/read-file.ts';
@@ -38,6 +39,12 @@ describe('a table gives the same papers', () => {
     ['a second header with other columns', csv([header, rows[0], header.toReversed(), rows[1].toReversed()])],
     ["Lens's headers", csv([['Title', 'Author/s', 'Publication Year', 'DOI'], ...rows])],
     ["Web of Science's tags", csv([['TI', 'AU', 'PY', 'DI'], ...rows], '\t')],
+    [
+      "Web of Science's tags in lower case",
+      csv([['af', 'ti', 'au', 'py', 'di'], ...rows.map((row) => [row[1], ...row])]),
+    ],
+    ['columns for the elements Ti and Au', csv([[...header, 'Ti', 'Au'], ...rows.map((row) => [...row, 'yes', 'no'])])],
+    ['names with HTML around them', clean.replace('Holm, Eva', '<b>Holm,&nbsp;Eva</b>')],
     ['unknown headers', csv([['Otsikko', 'Tekijät', 'Vuosi', 'Tunniste'], ...rows])],
     ['no header', csv(rows)],
     ['accents as separate characters', clean.normalize('NFD')],
@@ -175,4 +182,13 @@ it.each([
 ])('reads the PMID %s as %s', async (cell, pmid) => {
   const { entries } = await readFileOf('a.csv', `Title,Year,PMID\nTides under ice,2020,"${cell}"\n`);
   expect(entries[0].pmid ?? undefined).toBe(pmid);
+});
+
+it.each([
+  ['as pandas writes them', '34.0,2.0,15.0,29.0'],
+  ['in full-width digits', '３４,２,１５,２９'],
+])('volume, issue and pages are whole numbers %s', (_, numbers) => {
+  const text = `Title,Year,Volume,Issue,Page start,Page end\nSalt wedges 2.0,2011,${numbers}\n`;
+  const [mention] = readListText(text, { name: 'a.csv' }).items[0].mentions;
+  expect(mention).toMatchObject({ title: 'Salt wedges 2.0', print: { volume: '34', issue: '2', pages: '15-29' } });
 });
