@@ -14,6 +14,8 @@ export function runPlan(
 ): Promise<IngestReport | null> {
   // V8 would let the heap grow to four times the live data before it collects, and an ingest makes much garbage.
   setFlagsFromString('--heap-growing-percent=60');
+  // An ingest spreads its time over many functions, so inlining them costs V8 more time than it saves.
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   return withProgress(options.json, (hooks) => executePlan(stores, plan, { ...options, ...hooks }), options);
 }
 
