@@ -124,7 +124,7 @@ export function guessName(printed: string): CslName | null {
 }
 
 /** An ingest asks for a name when it reads it, shows it and makes a key of it. */
-const guessed = memoize(guessAnew);
+const guessed = memoize(guessAnew, 50_000);
 
 function guessAnew(printed: string): CslName | null {
   const name = withoutOthers(printed.trim()).replace(/ 0\d{3}$/, '');

@@ -31,7 +31,7 @@ export interface WrittenPapers {
 export function writePapers(connection: Connection, papers: readonly StoredPaper[]): WrittenPapers {
   const counts = { created: 0, updated: 0, unchanged: 0 };
   const latest = distinctBy(papers, ({ id }) => id);
-  for (const part of chunks(latest, 1_000)) {
+  for (const part of chunks(latest, 5_000)) {
     const known = storedBodies(connection, part);
     const fresh: BodiedPaper[] = [];
     for (const paper of part) {
@@ -77,7 +77,11 @@ function insertPapers(connection: Connection, papers: readonly BodiedPaper[]): v
     );
   insert('papers (n, id, year, published_on, stub)', ({ paper }) => storable([paper.id, ...columns(paper)]));
   insert('paper_bodies (n, body)', ({ body }) => [body]);
-  insert('paper_words (rowid, words)', ({ paper }) => [searchText(paper)]);
+  // In one statement, because FTS5 writes a segment of its index at the end of each.
+  connection.run('INSERT INTO paper_words (rowid, words) SELECT ? + key, value FROM json_each(?)', [
+    last + 1,
+    JSON.stringify(papers.map(({ paper }) => searchText(paper))),
+  ]);
   // A paper that takes the name of an alias displaces it.
   connection.run('DELETE FROM aliases WHERE alias IN (SELECT value FROM json_each(?))', [
     idList(papers.map(({ paper }) => paper.id)),

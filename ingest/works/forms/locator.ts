@@ -1,7 +1,6 @@
 /** Finds a work without its title, as citation indexes do: by first author, year, source, volume and first page. */
 
 import { fold } from '../../../graph/model/folding.ts';
-import { memoize } from '../../../graph/model/memoize.ts';
 import { surname as familyOf } from '../../../graph/model/name-parts.ts';
 import type { SourceReference } from '../../evidence.ts';
 import type { Comparable } from '../compare/compare.ts';
@@ -24,8 +23,7 @@ const cutLetters = 8;
 /** Abbreviations may add to the end of a name: "P NATL ACAD SCI USA". */
 const sourceLetters = 8;
 
-const lettersOf = memoize((venue) => fold(venue).replaceAll(' ', ''));
-const familyLetters = memoize((name) => lettersOf(familyOf(name)));
+const lettersOf = (text: string) => fold(text).replaceAll(' ', '');
 
 export function toLocator(
   { authors, venue, print }: Pick<SourceReference, 'authors' | 'venue' | 'print'>,
@@ -38,7 +36,7 @@ export function toLocator(
   const [volume = '', page] = [print.volume, print.pages].map((text) => /[1-9]\d*/.exec(text ?? '')?.[0]);
   const { name } = authors[0]!;
   // Only a form without title keeps the particle: "VANMAANE.J" is Van Maanen.
-  const start = (normalized === '' ? familyLetters(name) : surname).slice(0, cutLetters);
+  const start = (normalized === '' ? lettersOf(familyOf(name)) : surname).slice(0, cutLetters);
   // A book has its abbreviated title as its source.
   if (page === undefined && (volume !== '' || normalized !== '')) return { key: null, source, print };
   const [who, where] =
@@ -46,7 +44,7 @@ export function toLocator(
   return {
     key: `at:${who} ${year} ${where}`,
     cutKey: start.length === cutLetters ? `cut:${start} ${year} ${where}` : undefined,
-    author: volume !== '' && Number(page) > 1 ? `${lettersOf(name)[0]} ${surname}` : undefined,
+    author: volume !== '' && Number(page) > 1 ? `${fold(name)[0]} ${surname}` : undefined,
     source,
     print,
   };
