@@ -11,6 +11,7 @@ const slow = [
   'test/unit/graph/lineage/{build-graph,leiden,lineage-dag,strongly-connected,traversal}.test.ts',
   'test/unit/graph/store/crash.test.ts',
   'test/unit/ingest/library/**/{evidence,key}-rows.test.ts',
+  'test/unit/ingest/library/lone-references.test.ts',
   'test/unit/ingest/pipeline/{follow-library,interrupted,orders,pdfs,topic}.test.ts',
   'test/unit/ingest/pipeline/import/{import-graph,parquet}.test.ts',
   'test/unit/ingest/pipeline/{grow,online}/*.test.ts',

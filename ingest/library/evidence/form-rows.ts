@@ -7,8 +7,7 @@ import { unpackReference } from '../../../graph/sqlite/packed.ts';
 import type { SourceRecord, SourceReference } from '../../evidence.ts';
 import { type Form, type FormReader, type Print, toPrint, withPrints } from '../../works/forms/forms.ts';
 import type { KnownForm, KnownForms } from '../../works/merge/merge-changes.ts';
-import { hashedKeysOf, hashes } from './form-keys.ts';
-import { hashKey } from './key-hash.ts';
+import { hashedKeysOf, hashes, titleHash } from './form-keys.ts';
 
 /** A printed form without what follows from its prints. */
 interface PrintedBody extends Pick<SourceReference, 'year' | 'identifiers' | 'print'> {
@@ -71,7 +70,7 @@ export class FormRows implements KnownForms {
   }
 
   withTitles(asked: readonly (readonly string[])[]): FormRow[][] {
-    const hashed = asked.map((keys) => keys.map((key) => hashKey(key, 'title ')));
+    const hashed = asked.map((keys) => keys.map(titleHash));
     const rows = this.#connection.all<[number, number]>(
       'SELECT k.key, k.form FROM json_each(?) AS asked CROSS JOIN form_keys AS k ON k.key = asked.value',
       [JSON.stringify([...new Set(hashed.flat())])],
@@ -118,12 +117,9 @@ export class FormRows implements KnownForms {
         return [numbers[at]!, component, work, record ?? null, rule, body];
       }),
     );
-    const keyed = forms.flatMap(({ n, form }, at) => (n === undefined ? [[numbers[at], hashedKeysOf(form)]] : []));
-    // In the order of the table, which is many times larger than what is new.
-    this.#connection.run(
-      `INSERT OR IGNORE INTO form_keys (key, form) SELECT k.value, CAST(row.key AS INTEGER) FROM json_each(?) AS row
-         CROSS JOIN json_each(row.value) AS k ORDER BY k.value`,
-      [JSON.stringify(Object.fromEntries(keyed))],
+    writeFormKeys(
+      this.#connection,
+      forms.flatMap(({ n, form }, at) => (n === undefined ? [[numbers[at]!, hashedKeysOf(form)]] : [])),
     );
     return numbers;
   }
@@ -184,6 +180,15 @@ export class FormRows implements KnownForms {
     });
     return withPrints(mold, prints);
   }
+}
+
+/** Inserts in the order of the table, which is many times larger than what is new. */
+export function writeFormKeys(connection: Connection, forms: readonly (readonly [number, readonly number[]])[]): void {
+  connection.run(
+    `INSERT OR IGNORE INTO form_keys (key, form) SELECT k.value, CAST(row.key AS INTEGER) FROM json_each(?) AS row
+       CROSS JOIN json_each(row.value) AS k ORDER BY k.value`,
+    [JSON.stringify(Object.fromEntries(forms))],
+  );
 }
 
 function toBody(

@@ -2,13 +2,14 @@
 import { groupBy } from '../../../graph/model/group-by.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList } from '../../../graph/sqlite/documents.ts';
+import { packReference } from '../../../graph/sqlite/packed.ts';
 import type { Evidence, SourceReference } from '../../evidence.ts';
 import { type Form, FormReader, toPrint, withPrints } from '../../works/forms/forms.ts';
 import { toDescribed } from '../../works/merge/borrowed-identifiers.ts';
 import type { Decided } from '../../works/merge/clusters.ts';
 import { type MergedChange, mergeChange } from '../../works/merge/merge-changes.ts';
 import type { ChangeNotes } from '../change-notes.ts';
-import { carryKeys, keyImported } from '../identity/carry-keys.ts';
+import { carryKeys, keyImported, type WantedKey } from '../identity/carry-keys.ts';
 import { FormerIds } from '../identity/former-ids.ts';
 import type { KeyRows } from '../identity/key-rows.ts';
 import type { NewReadings } from '../identity/new-readings.ts';
@@ -18,6 +19,7 @@ import type { PaperEvidence } from '../papers/paper-evidence.ts';
 import { type ReplacedWorks, WorkRows } from '../papers/work-rows.ts';
 import { hashedKeysOf } from './form-keys.ts';
 import { type FormRow, FormRows, type PlacedForm } from './form-rows.ts';
+import { LoneReferences } from './lone-references.ts';
 import { type EvidenceChanges, RecordRows } from './record-rows.ts';
 
 /** A bound on memory. */
@@ -66,8 +68,10 @@ export class PartMerger {
       records,
       references: references.filter((reference) => reader.namesSomething(reference)),
     });
+    const lone = new LoneReferences(this.#connection, part, decided, reader);
+    const added = naming({ records: part.added.records, references: lone.others });
     const change = mergeChange(
-      { added: naming(part.added), removed: naming(part.removed), again: rows.takeStale(staleAtOnce) },
+      { added, removed: naming(part.removed), again: rows.takeStale(staleAtOnce) },
       rows,
       decided,
       decidedIds,
@@ -87,7 +91,11 @@ export class PartMerger {
     const formRows = new Map(placed.flatMap(({ row }) => (row.n === undefined ? [] : [[row.form.key, row.n]])));
     for (const [at, n] of rows.write(written).entries()) formRows.set(written[at]!.form.key, n);
     rows.remove([...former.values()].filter(({ form }) => !formRows.has(form.key)));
-    this.#records.writeStrings(part, (reference) => formRows.get(reader.ofReference(reference).key) ?? null);
+    const { strings, ids, wantedKeys, formKeys } = lone.write();
+    this.#records.writeStrings(
+      part,
+      (one) => strings.get(one) ?? [formRows.get(reader.ofReference(one).key) ?? null, packReference(one)],
+    );
     // A work that lost a record cites less.
     const robbed = part.removed.records.flatMap(({ key }) => before.works.get(former.get(key)?.work ?? 0) ?? []);
     const removed = groupBy(part.removed.references, (reference) => reader.ofReference(reference).key);
@@ -95,7 +103,7 @@ export class PartMerger {
       const now = removed.has(key) ? newReading(removed.get(key)!) : undefined;
       return now && withPrints(reader.ofReference(now), [toPrint(now)]);
     };
-    this.#note(replaced, this.#carryNames(before, change, replaced, reread), {
+    this.#note(replaced, ids.concat(this.#carryNames(before, change, replaced, reread, wantedKeys)), {
       elsewhere,
       citing: [...citing, ...robbed].filter((id) => replaced.rows.has(id)),
       references: [...part.added.references, ...part.removed.references],
@@ -106,7 +114,8 @@ export class PartMerger {
       ...[...former.values()].filter(({ work }) => isTouched(before.works.get(work)!)).map(({ form }) => form),
       ...placed.filter(({ isSame, id }) => !isSame || isTouched(id)).map(({ row }) => row.form),
     ];
-    onMerged(new Set(touched.flatMap(hashedKeysOf)), [
+    onMerged(new Set(formKeys().concat(touched.flatMap(hashedKeysOf))), [
+      ...ids,
       ...replaced.gone.keys(),
       ...replaced.changed,
       ...citing,
@@ -120,6 +129,7 @@ export class PartMerger {
     { merged }: MergedChange,
     replaced: ReplacedWorks,
     reread: (form: Form) => Form | undefined,
+    alsoWanted: readonly WantedKey[],
   ): string[] {
     const former = groupBy(
       [...forms.values()].map(({ form }) => form),
@@ -130,7 +140,7 @@ export class PartMerger {
     this.#formerIds.add(successors.ids);
     this.#formerIds.remove([...replaced.rows.keys(), ...replaced.aliases.keys()]);
     const heirs = [...successors.ids.values()].map((name) => replaced.aliases.get(name) ?? name);
-    return heirs.concat(carryKeys(this.#keys, merged, successors.works, find));
+    return heirs.concat(carryKeys(this.#keys, merged, successors.works, find, alsoWanted));
   }
 
   /** Where each form belongs after a merge, and whose citations change by that. */
@@ -175,11 +185,7 @@ export class PartMerger {
     };
   }
 
-  #note(
-    replaced: ReplacedWorks,
-    rekeyed: readonly string[],
-    { elsewhere, citing, references }: ChangedCitations,
-  ): void {
+  #note(replaced: ReplacedWorks, named: readonly string[], { elsewhere, citing, references }: ChangedCitations): void {
     const others = this.#connection.all<[string]>(
       `SELECT w.id FROM json_each(?) AS asked CROSS JOIN reference_strings AS s ON s.form = asked.value
          CROSS JOIN forms AS f ON f.record = s.record CROSS JOIN works AS w ON w.n = f.work
@@ -197,7 +203,7 @@ export class PartMerger {
       papers: [
         ...replaced.changed,
         ...replaced.gone.keys(),
-        ...rekeyed,
+        ...named,
         ...returned,
         ...citing,
         ...others.map(([id]) => id),

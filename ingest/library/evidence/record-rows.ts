@@ -2,7 +2,6 @@
 
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList, insertAll, runForAll } from '../../../graph/sqlite/documents.ts';
-import { packReference } from '../../../graph/sqlite/packed.ts';
 import type { Evidence, SourceRecord, SourceReference } from '../../evidence.ts';
 
 /** What comes and what goes. A record that changes does both. */
@@ -10,6 +9,8 @@ export interface EvidenceChanges {
   readonly added: Evidence;
   readonly removed: Evidence;
 }
+
+export type StringColumns = readonly [form: number | null, body: string];
 
 export class RecordRows {
   readonly #connection: Connection;
@@ -90,8 +91,8 @@ export class RecordRows {
     ]);
   }
 
-  /** @param formOf the row of the form that a string prints */
-  writeStrings({ added, removed }: EvidenceChanges, formOf: (reference: SourceReference) => number | null): void {
+  /** @param toColumns gives the row of the form that a string prints, and the string as it is stored */
+  writeStrings({ added, removed }: EvidenceChanges, toColumns: (reference: SourceReference) => StringColumns): void {
     const rows = this.rowsOf(added.references.map(({ record }) => record));
     const rowOf = (key: string) => {
       const known = rows.get(key) ?? this.rowOf(key);
@@ -107,7 +108,7 @@ export class RecordRows {
     insertAll(
       this.#connection,
       'INSERT INTO reference_strings (record, position, form, body)',
-      added.references.map((one) => [rowOf(one.record), one.order, formOf(one), packReference(one)]),
+      added.references.map((one) => [rowOf(one.record), one.order, ...toColumns(one)]),
     );
     const emptied = [...removed.references, ...removed.records.map(({ key }) => ({ record: key }))];
     this.#connection.run(

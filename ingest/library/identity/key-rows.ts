@@ -4,8 +4,7 @@
  * former keys.
  */
 import { groupBy } from '../../../graph/model/group-by.ts';
-import type { StoredPaper } from '../../../graph/model/paper.ts';
-import { baseKey, numberedKey } from '../../../graph/names/citation-keys.ts';
+import { numberedKey } from '../../../graph/names/citation-keys.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
 import { idList, insertAll } from '../../../graph/sqlite/documents.ts';
 
@@ -13,9 +12,6 @@ import { idList, insertAll } from '../../../graph/sqlite/documents.ts';
 const ranks = { made: 0, formerlyOwn: 1, own: 2 } as const;
 
 type KeyRow = readonly [paper: string, key: string, rank: number, n: number];
-
-/** What a key is made of. */
-export type KeyedPaper = Pick<StoredPaper, 'id' | 'authors' | 'year' | 'title'>;
 
 export interface ChangedKey {
   readonly paper: string;
@@ -81,9 +77,12 @@ export class KeyRows {
    * Gives a key to each of these papers that has none. Of papers with one base key, the first gets it without a letter.
    * @param mayHaveOne ids of those that may have a key already
    */
-  assign(papers: readonly KeyedPaper[], mayHaveOne = papers.map(({ id }) => id)): string[] {
+  assign(
+    papers: readonly { readonly id: string; readonly base: string }[],
+    mayHaveOne = papers.map(({ id }) => id),
+  ): string[] {
     const known = this.#rows(mayHaveOne);
-    const bases = new Map(papers.filter(({ id }) => !known.has(id)).map((paper) => [paper.id, baseKey(paper)]));
+    const bases = new Map(papers.filter(({ id }) => !known.has(id)).map(({ id, base }) => [id, base]));
     const before = this.#lastRow();
     this.add(bases);
     const added = new Set(

@@ -80,30 +80,10 @@ export class FormReader {
   }
 
   #toMold(reference: SourceReference): Mold {
-    const { title, raw, authors, year, identifiers } = reference;
-    const ready = this.#describe(
-      { title: title ?? '', authors: authorNames(authors), year },
-      title === null ? raw : null,
-    );
-    const { comparable, wholeString, wordsKey, titleId } = ready;
-    const idKeys = identifierKeys(identifiers);
-    const locator = toLocator(reference, comparable);
-    const key = moldKey({ comparable, wholeString, titleId, idKeys, locator });
-    const known = this.#moldsByKey.get(key);
-    if (known !== undefined) return known;
-    const mold = {
-      key,
-      comparable,
-      wholeString,
-      titleId,
-      wordsKey,
-      identifiers,
-      idKeys,
-      locator,
-      place: toCitedPlace(reference, comparable),
-    };
-    this.#moldsByKey.set(key, mold);
-    return mold;
+    const mold = toMold(reference, (description, raw) => this.#describe(description, raw));
+    const known = this.#moldsByKey.get(mold.key);
+    if (known === undefined) this.#moldsByKey.set(mold.key, mold);
+    return known ?? mold;
   }
 
   /** A string of dots and brackets names no work: it is kept, and makes no paper. */
@@ -119,6 +99,21 @@ export class FormReader {
     this.#ready.set(text, ready);
     return ready;
   }
+}
+
+/** The form of so many equal references, without the caches of a `FormReader`. */
+export function toForm(reference: SourceReference, count: number): Form {
+  return printedForm(toMold(reference), [toPrint(reference, count)], count);
+}
+
+function toMold(reference: SourceReference, prepare = toDescribed): Mold {
+  const { title, raw, authors, year, identifiers } = reference;
+  const description = { title: title ?? '', authors: authorNames(authors), year };
+  const { comparable, wholeString, wordsKey, titleId } = prepare(description, title === null ? raw : null);
+  const idKeys = identifierKeys(identifiers);
+  const [locator, place] = [toLocator(reference, comparable), toCitedPlace(reference, comparable)];
+  const key = moldKey({ comparable, wholeString, titleId, idKeys, locator });
+  return { key, comparable, wholeString, titleId, wordsKey, identifiers, idKeys, locator, place };
 }
 
 function toDescribed(description: Description, raw: string | null) {
