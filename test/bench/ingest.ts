@@ -3,7 +3,8 @@
  * The inputs are IEEE VIS's 2,867 papers from the corpus, and made-up papers with the words of their titles.
  * `--only=WORD` runs the inputs with this word in their name.
  * `--scaling` ingests 2,000 and 20,000 made-up records instead, 85 % of whose cited works are cited once.
- * With files of a Web of Science export as arguments, it measures those instead; `--base=CHECKOUT` adds a built checkout.
+ * With files of a Web of Science export as arguments, it measures their ingest and the work that follows it: starts, clusters, trees
+ * and small changes. `--base=CHECKOUT` adds a built checkout, and `--only` takes `ingest`, `repeated`, `change` or `drop`.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -22,7 +23,7 @@ const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const folder = join(import.meta.dirname, '../../../ingest');
 await mkdir(folder, { recursive: true });
 if (positionals.length > 0) {
-  await measureExport(positionals, folder, values.base);
+  await measureExport(positionals, folder, values);
   process.exit();
 }
 const lines = (await readFile(requiredPart('graphs/vis-1990-2016.jsonl'), 'utf8')).trimEnd().split('\n');

@@ -1,12 +1,11 @@
 /** The rows of `bench:ingest` for a real Web of Science export: this checkout beside another one and beside metaknowledge. */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { copyFile, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeCost } from './command-cost.ts';
-import { cpuOf, repeatedWork, tellsCpu } from './repeated-work.ts';
+import { load, loadSentence } from './machine.ts';
+import { cpuOf, repeatedWork, served } from './repeated-work.ts';
 
 const metaknowledge = `import sys, time, metaknowledge
 metaknowledge.VERBOSE_MODE = False
@@ -15,8 +14,21 @@ for path in sys.argv[1:]: records |= metaknowledge.RecordCollection(path)
 records.networkCitation()
 print(time.process_time())`;
 
-/** @param base a built checkout to compare with */
-export async function measureExport(given: readonly string[], folder: string, base?: string): Promise<void> {
+/** CPU seconds, and what else there is to tell. */
+interface Cost {
+  readonly cpu: number;
+  readonly cost?: string;
+}
+
+/**
+ * @param options.base a built checkout to compare with
+ * @param options.only `ingest`, `repeated`, `change` or `drop`; the second and third use the homes of the last `ingest`
+ */
+export async function measureExport(
+  given: readonly string[],
+  folder: string,
+  { base, only }: { readonly base?: string; readonly only: string },
+): Promise<void> {
   // Copies, because a decision is written beside its list.
   const files = given.map((_, at) => join(folder, `export-${at + 1}.txt`));
   for (const [at, file] of files.entries()) await copyFile(given[at]!, file);
@@ -24,30 +36,41 @@ export async function measureExport(given: readonly string[], folder: string, ba
   const homeOf = (checkout: string) => join(folder, `home-${checkouts.indexOf(checkout)}`);
   const run = (checkout: string, ...args: string[]) =>
     nodeCost([mainOf(checkout), ...args], { STEMMA_HOME: homeOf(checkout) });
-  const row = async (name: string, measure: (checkout: string) => Promise<string>, peer = '') => {
-    const cells: string[] = [];
-    for (const checkout of checkouts) cells.push(await measure(checkout));
-    console.log(`| ${name} | ${cells[0]} | ${cells[1] ?? ''} | ${peer} |`);
+  const row = async (name: string, measure: (checkout: string) => Promise<Cost>, peer = '') => {
+    const costs: Cost[] = [];
+    for (const checkout of checkouts) costs.push(await measure(checkout));
+    const [ours, theirs = ''] = costs.map(({ cpu, cost }) => cost ?? `${cpu.toFixed(cpu < 1 ? 3 : 1)} s CPU`);
+    const ratio = costs[1] === undefined ? '' : (costs[0]!.cpu / costs[1].cpu).toFixed(2);
+    console.log(`| ${name} | ${ours} | ${theirs} | ${ratio} | ${peer} |`);
   };
-  console.log(`| | this checkout | ${base ?? 'no --base'} | metaknowledge |\n| --- | --- | --- | --- |`);
-  for (const part of files.length > 1 ? [files.slice(0, 1), files] : [files]) {
+  const loads = [load()];
+  console.log(`| | this checkout | ${base ?? 'no --base'} | ratio of CPU time | metaknowledge |`);
+  console.log('| --- | --- | --- | --- | --- |');
+  if ('ingest'.includes(only)) {
     const ingest = async (checkout: string) => {
       await rm(homeOf(checkout), { recursive: true, force: true });
-      const { cost, output } = await run(checkout, 'ingest', ...part);
+      const { cpu, cost, output } = await run(checkout, 'ingest', ...files);
       const { size } = await stat(join(homeOf(checkout), 'stemma.db'));
-      return `${cost}; a file of ${Math.round(size / 1e6)} MB; ${/[\d,]+ citations/.exec(output)?.[0]}`;
+      return { cpu, cost: `${cost}; a file of ${Math.round(size / 1e6)} MB; ${/[\d,]+ citations/.exec(output)?.[0]}` };
     };
-    await row(`ingest of ${part.length} of ${files.length} files`, ingest, peerCost(part));
+    await row('ingest of the files', ingest, peerCost(files));
+    await row('first `topics`', (checkout) => run(checkout, 'topics'));
   }
-  await row('first topics', async (checkout) => (await run(checkout, 'topics')).cost);
-  const repeated: Record<string, number>[] = [];
-  for (const checkout of checkouts) repeated.push(await repeatedWork(checkout, homeOf(checkout)));
-  for (const name of Object.keys(repeated[0]!))
-    await row(name, async (checkout) => `${repeated[checkouts.indexOf(checkout)]![name]!.toFixed(2)} s CPU`);
-  const added = join(folder, 'one-record.txt');
-  await writeFile(added, recordCiting(await readFile(files[0]!, 'utf8')));
-  await row('one more record', async (checkout) => (await run(checkout, 'ingest', added)).cost);
-  await row('one decision', (checkout) => decisionCost(checkout, homeOf(checkout)));
+  if ('repeated'.includes(only)) {
+    const repeated: Record<string, number>[] = [];
+    for (const checkout of checkouts) repeated.push(await repeatedWork(checkout, homeOf(checkout)));
+    for (const name of Object.keys(repeated[0]!))
+      await row(name, async (checkout) => ({ cpu: repeated[checkouts.indexOf(checkout)]![name]! }));
+  }
+  if ('change'.includes(only)) {
+    const added = join(folder, 'one-record.txt');
+    await writeFile(added, recordCiting(await readFile(files[0]!, 'utf8')));
+    await row('one more record', (checkout) => run(checkout, 'ingest', added));
+    await row('one decision', (checkout) => decisionCost(checkout, homeOf(checkout)));
+  }
+  if ('drop'.includes(only))
+    await row('the files dropped on the page', (checkout) => dropCost(checkout, `${homeOf(checkout)}-drop`, files));
+  console.log(`\n${loadSentence([...loads, load()])}`);
 }
 
 function mainOf(checkout: string): string {
@@ -72,48 +95,54 @@ function recordCiting(text: string): string {
   return `FN Clarivate Analytics Web of Science\nVR 1.0\n${record}\n\nEF\n`;
 }
 
-/** The server's CPU time for "not a paper" on a line of the longest list, and how long `/healthz` waited meanwhile. */
-async function decisionCost(checkout: string, home: string): Promise<string> {
-  const server = spawn(process.execPath, ['--import', tellsCpu, mainOf(checkout), 'serve', '--port', '0'], {
-    env: { PATH: process.env.PATH, STEMMA_OFFLINE: '1', STEMMA_HOME: home },
-    stdio: ['ignore', 'pipe', 'ignore', 'ipc'],
+/** Sends the files as the checkout's page does, to a server with an empty home, and reads their lists when the jobs have ended. */
+async function dropCost(checkout: string, home: string, paths: readonly string[]): Promise<Cost> {
+  await rm(home, { recursive: true, force: true });
+  await nodeCost([mainOf(checkout), 'demo', 'remove'], { STEMMA_HOME: home });
+  const files = await Promise.all(
+    paths.map(async (path) => ({ name: basename(path), bytes: await readFile(path, 'base64') })),
+  );
+  const cpu = await served(mainOf(checkout), 'serve', home, async (ask) => {
+    // Earlier releases refuse `files`.
+    const post = (list: object) => ask<{ id: string }>('/api/lists', list);
+    const jobs = await post({ name: 'files', files }).then(
+      (job) => [job],
+      () => Promise.all(files.map(post)),
+    );
+    for (const { id } of jobs) {
+      await ask(`/api/jobs/${id}/events`);
+      const job = await ask<{ problem: string | null; report: { lists: { id: string }[] } }>(`/api/jobs/${id}`);
+      if (job.problem !== null) throw new Error(job.problem);
+      for (const list of job.report.lists)
+        for (const part of ['', '/review']) await ask(`/api/lists/${list.id}${part}`);
+    }
   });
-  const ended = once(server, 'close');
-  const cpu = () => cpuOf(server);
+  return { cpu };
+}
+
+/** The server's CPU time for "not a paper" on a line of the longest list, and how long `/healthz` waited meanwhile. */
+async function decisionCost(checkout: string, home: string): Promise<Cost> {
+  let [cpu, longest] = [0, 0];
   let decisionsFile: string | undefined;
-  try {
-    const [said] = (await once(createInterface({ input: server.stdout! }), 'line')) as [string];
-    const ask = async <T>(path: string, init?: RequestInit) => {
-      const response = await fetch(/http\S+?(?=\/? )/.exec(said)![0] + path, init);
-      if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-      return (await response.json()) as T;
-    };
+  await served(mainOf(checkout), 'serve', home, async (ask, server) => {
     const lists = await ask<{ items: { id: string; entries: number }[] }>('/api/lists');
     const path = `/api/lists/${lists.items.reduce((a, b) => (b.entries > a.entries ? b : a)).id}`;
     const { key } = (await ask<{ items: { key: string }[] }>(path)).items[0]!;
     // A server that has just started loads the graph.
-    let before = await cpu();
-    for (let earlier = 0; before - earlier > 0.02; before = await cpu()) {
+    let before = await cpuOf(server);
+    for (let earlier = 0; before - earlier > 0.02; before = await cpuOf(server)) {
       earlier = before;
       await sleep(1000);
     }
-    const body = JSON.stringify({ key, notAPaper: true });
-    const deciding = ask<{ file: string }>(`${path}/decisions`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body,
-    });
-    let longest = 0;
+    const deciding = ask<{ file: string }>(`${path}/decisions`, { key, notAPaper: true });
     while (decisionsFile === undefined) {
       const asked = performance.now();
       await ask('/healthz');
       longest = Math.max(longest, performance.now() - asked);
       decisionsFile = (await Promise.race([deciding, sleep(100)]))?.file;
     }
-    return `${((await cpu()) - before).toFixed(1)} s CPU; /healthz waited ${(longest / 1000).toFixed(1)} s`;
-  } finally {
-    server.kill();
-    await ended;
-    if (decisionsFile !== undefined) await rm(decisionsFile);
-  }
+    cpu = (await cpuOf(server)) - before;
+  });
+  await rm(decisionsFile!);
+  return { cpu, cost: `${cpu.toFixed(1)} s CPU; /healthz waited ${(longest / 1000).toFixed(1)} s` };
 }

@@ -7,10 +7,11 @@ import { createInterface } from 'node:readline';
 import { nodeCost } from './command-cost.ts';
 
 /** Answers each message with the CPU time of the process, in seconds. */
-export const tellsCpu = `data:text/javascript,process.on('message', () => {
+const tellsCpu = `data:text/javascript,process.on('message', () => {
   const { user, system } = process.cpuUsage(); process.send((user + system) / 1e6); }); process.channel.unref();`;
 /** Each process, also one that the server starts, adds its CPU time to a file when it ends. */
-const logsCpu = `import { appendFileSync } from 'node:fs'; process.on('exit', () => {
+const logsCpu = `import { appendFileSync } from 'node:fs'; import { isMainThread } from 'node:worker_threads';
+  if (isMainThread) process.on('exit', () => {
   const { user, system } = process.cpuUsage(); appendFileSync(process.env.CPU_LOG, (user + system) / 1e6 + ' '); });`;
 
 const pageRequests = ['/api/stats', '/api/lists', '/api/clusters?stubs=true', '/api/field?limit=300'];
@@ -20,18 +21,18 @@ const treeCount = 6;
 export async function repeatedWork(checkout: string, home: string): Promise<Record<string, number>> {
   const main = join(checkout, 'dist/cli/main.js');
   const run = async (...args: string[]) => (await nodeCost([main, ...args], { STEMMA_HOME: home })).cpu;
-  const openPage = async (get: Get) => {
-    for (const path of pageRequests) await get(path);
+  const openPage = async (ask: Ask) => {
+    for (const path of pageRequests) await ask(path);
   };
   const [first, again, helps]: [number[], number[], number[]] = [[], [], []];
-  await served(main, 'serve', home, async (get, server) => {
-    await openPage(get);
-    const { items } = await get<{ items: { paper: { id: string } }[] }>(`/api/most-cited?limit=${treeCount}`);
+  await served(main, 'serve', home, async (ask, server) => {
+    await openPage(ask);
+    const { items } = await ask<{ items: { paper: { id: string } }[] }>(`/api/most-cited?limit=${treeCount}`);
     // With another limit, because the server keeps whole responses by their URL.
     for (const [at, times] of [first, again].entries()) {
       for (const { paper } of items) {
         const before = await cpuOf(server);
-        await get(`/api/stemma?direction=descendants&limit=${90 + at}&id=${encodeURIComponent(paper.id)}`);
+        await ask(`/api/stemma?direction=descendants&limit=${90 + at}&id=${encodeURIComponent(paper.id)}`);
         times.push((await cpuOf(server)) - before);
       }
     }
@@ -49,14 +50,15 @@ export async function repeatedWork(checkout: string, home: string): Promise<Reco
   };
 }
 
-type Get = <T>(path: string) => Promise<T>;
+/** Posts the `body`, if there is one. A stream of events is read to its end. */
+type Ask = <T>(path: string, body?: object) => Promise<T>;
 
 /** Runs a server for some requests. @returns the CPU seconds of all its processes */
-async function served(
+export async function served(
   main: string,
   command: string,
   home: string,
-  use: (get: Get, server: ChildProcess) => Promise<void>,
+  use: (ask: Ask, server: ChildProcess) => Promise<void>,
 ) {
   const log = `${home}-cpu.txt`;
   await writeFile(log, '');
@@ -68,12 +70,13 @@ async function served(
   const ended = once(server, 'close');
   try {
     const [said] = (await once(createInterface({ input: server.stdout! }), 'line')) as [string];
-    const get: Get = async <T>(path: string) => {
-      const response = await fetch(/http\S+?(?=\/? )/.exec(said)![0] + path);
+    const ask: Ask = async <T>(path: string, body?: object) => {
+      const post = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+      const response = await fetch(/http\S+?(?=\/? )/.exec(said)![0] + path, body && post);
       if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-      return (await response.json()) as T;
+      return (await (response.headers.get('content-type')?.includes('json') ? response.json() : response.text())) as T;
     };
-    await use(get, server);
+    await use(ask, server);
   } finally {
     server.kill();
     await ended;
