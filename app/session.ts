@@ -200,7 +200,7 @@ export function openConfiguredEngine(
   const engine = openEngine({
     ...options,
     systems: readBundledSystems(),
-    concepts: readJsonLines<Concept>(bundledConcepts()),
+    concepts: readBundledConcepts(),
     topicQuestions: JSON.parse(readFileSync(bundledQuestions(), 'utf8')) as TopicQuestions,
     store: graph,
     ...(library === null ? {} : { library: viewOf(library) }),
@@ -228,6 +228,10 @@ export function warn(message: string): void {
 
 export function readBundledSystems(): System[] {
   return readJsonLines(bundledSystems());
+}
+
+export function readBundledConcepts(): Concept[] {
+  return readJsonLines(bundledConcepts());
 }
 
 function readJsonLines<T>(path: string): T[] {

@@ -32,7 +32,7 @@ export const problemKinds = {
   'timed-out': { status: 503, title: 'Timed out' },
 } as const;
 
-type ProblemCode = keyof typeof problemKinds;
+export type ProblemCode = keyof typeof problemKinds;
 type Problem = Answer<typeof problemSchema>;
 type Details = Pick<Problem, 'hint' | 'errors' | 'choices' | 'papers' | 'topic'>;
 
