@@ -100,7 +100,11 @@ export async function selectedEntries(
       options,
     );
     const isWanted = await outside(engine, selection);
-    return listed.filter(({ paper }) => isWanted(paper.id));
+    // An entry of the user's own file has an id of its own, so its lines say which papers it means.
+    return listed.filter(({ paper, items }) => {
+      const ids = idsIn({ items });
+      return isWanted(paper.id) && (ids.length === 0 || ids.some(isWanted));
+    });
   }
   const ids =
     'all' in selection && selection.notIn === undefined

@@ -42,8 +42,10 @@ it('exports each entry of a list on one line, and gives a DOI to its own entry o
 
 it('leaves out the papers of another list', async () => {
   const { stemma } = await libraryOf({ 'all.json': JSON.stringify(items), 'known.json': JSON.stringify([items[1]]) });
-  const ris = await stemma.export({ ids: items.map(({ title }) => title), notIn: 'known', format: 'ris' });
-  expect(ris.match(/(?<=TI {2}- ).*/g)).toEqual([items[0].title, items[2].title]);
+  for (const selection of [{ ids: items.map(({ title }) => title) }, { list: 'all' }]) {
+    const ris = await stemma.export({ ...selection, notIn: 'known', format: 'ris' });
+    expect(ris.match(/(?<=TI {2}- ).*/g).sort()).toEqual([items[2].title, items[0].title]);
+  }
 });
 
 it('says which lines of a list are left out', async () => {
