@@ -118,7 +118,7 @@ const rows: readonly Row[] = [
   { words: '(?:directly|direct|immediate|immediately|first generation)', read: () => ({ depth: 1 }) },
 
   {
-    words: `(?:limit(?:ed)?(?: to)?|max(?:imum)?|at most|no more than|not more than|only|up to|just|about) ${number}(?! ?(?:h|hrs?|hours?|weeks?|weekends?|months?)(?: |$))(?: ${papers})?`,
+    words: `(?:limit(?:ed)?(?: to)?|max(?:imum)?|at most|no more than|not more than|only|up to|just|about) (?!(?:19|20)(?!00)\\d\\d)${number}(?! ?(?:h|hrs?|hours?|weeks?|weekends?|months?)(?: |$))(?: ${papers})?`,
     read: ([a]) => ({ limit: toNumber(a!) }),
   },
   { words: `top ${number}(?=$| only | not in )`, read: ([a]) => ({ limit: toNumber(a!) }) },

@@ -12,6 +12,7 @@ import { type Interpretation, interpret, type Weighed } from './interpret.ts';
 import { Lookups } from './lookups.ts';
 import type { QuestionModel } from './model/question-model.ts';
 import type { Meaning, Names } from './names.ts';
+import { withTitleQuoted } from './pasted-titles.ts';
 import { type Clause, otherReadings, type Reader, readAfter, readClause } from './read-clause.ts';
 import { distinct, type Refusal, refusalOf } from './refusal.ts';
 import { foldedText, nameOf, type Word, wordsOf } from './words.ts';
@@ -57,7 +58,7 @@ export async function understand(
   // A title may look like a question. "Paxos vs Raft" is the name of a paper too, and the comparison is meant.
   const titles = (await titledAs(text.trim(), words, reader)).map(aboutIt);
   if (titles.length > 0 && !/ (?:vs|versus) /.test(fold(text))) return chosen(titles);
-  const understood = await readRequest(clausesOf(text, thisYear), reader);
+  const understood = await readRequest(clausesOf(await withTitleQuoted(text, names), thisYear), reader);
   if (titles.length === 0) return (await asBareTopic(words, understood, reader)) ?? understood;
   const isCompared = understood.is === 'understood' && understood.question.ask === 'compare';
   return isCompared ? { ...understood, also: titles.map(({ question }) => question) } : chosen(titles);
@@ -66,8 +67,9 @@ export async function understand(
 /** Returns what has the whole text as its name, or as the first words of its title. */
 async function titledAs(text: string, words: readonly Word[], { model, lookups }: Reader): Promise<readonly Meaning[]> {
   const isQuestion = model.nameOdds(words).some((odds) => odds < 0);
-  // "Who cites Lambin 2012" would pass for an author's name and a year.
-  if (isQuestion && /\s\(?\d{4}[a-z]?\W*$/.test(text)) return [];
+  // "Who cites Lambin's 2012 paper" would pass for an author's name and a year.
+  if (isQuestion && /\s\(?\d{4}[a-z]?\W*(?:\p{L}+\W*){0,2}$/u.test(text) && !(await lookups.isInTitles(text)))
+    return [];
   // Many lists have a section "Papers".
   const isName = ({ isList, subject }: Meaning): boolean =>
     subject.kind !== 'section' || isList === true || !model.isCommon(fold(text));

@@ -159,3 +159,36 @@ describe('a term with words that questions use too', () => {
       expect(await subjectOf(frame.replace('X', term)), frame).toBe(term);
   });
 });
+
+describe('a paper in a question', () => {
+  const titles = [
+    'How can markets help the poor? Preliminary lessons from Latin America',
+    'Wide-band "black silicon" based on porous silicon',
+    'Flow by mean curvature of convex surfaces into spheres',
+  ];
+  const by = (id, year, ...names) => storedPaper({ id, year, authors: names.map((name) => ({ name })) });
+  const papers = [
+    ...titles.map((title, at) => storedPaper({ id: `x:${at}`, title })),
+    by('x:bundles', 2006, 'Danny Holten'),
+    by('x:splats', 1993, 'Roger Crawfis', 'Nelson Max'),
+    by('x:panel', 2014, 'Paul Anderson'),
+    { ...by('x:degree', 2014, 'Paul Anderson'), status: 'stub' },
+    ...Array.from({ length: 23 }, (_, at) => by(`x:citer${at}`, 2020)),
+  ];
+  const citations = Array.from({ length: 23 }, (_, at) =>
+    ['x:degree', ...(at < 4 ? ['x:panel'] : [])].map((cited) => ({ citing: `x:citer${at}`, cited, sources: ['test'] })),
+  ).flat();
+  const store = storeWith({ papers, citations }, { atEnd: afterAll });
+
+  it.each([
+    ...titles.map((title, at) => [`what did ${title} influence?`, `x:${at}`]),
+    ...titles.map((title, at) => [`who cites ${title.toLowerCase()}`, `x:${at}`]),
+    ["who cites Holten's 2006 paper", 'x:bundles'],
+    ['what builds on Crawfis and Max 1993', 'x:splats'],
+    ['what builds on Anderson 2014', 'x:degree'],
+  ])('is found: %s', async (text, id) => {
+    const { question } = await openEngine({ store: await store }).understand(text, { thisYear: 2026 });
+    expect(question).toMatchObject({ ask: 'descendants', of: { papers: [id] } });
+    expect(question.limit).toBeUndefined();
+  });
+});
