@@ -201,7 +201,7 @@ function isGrammar({ text, folded }: Word): boolean {
   return grammarWords.has(folded) && !/^\p{Lu}{2}/u.test(text);
 }
 
-function runsOf(length: number, has: (at: number) => boolean): [start: number, end: number][] {
+export function runsOf(length: number, has: (at: number) => boolean): [start: number, end: number][] {
   const runs: [number, number][] = [];
   for (let at = 0; at < length; at++) {
     if (!has(at)) continue;

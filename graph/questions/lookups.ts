@@ -38,8 +38,13 @@ export class Lookups {
 
   /** Whether some title has these very words. */
   async isInTitles(name: string): Promise<boolean> {
-    const titles = (await this.names.titles?.(name)) ?? [];
-    return titles.some((title) => ` ${fold(title)} `.includes(` ${fold(name)} `));
+    return (await this.titlesWith(name)) > 0;
+  }
+
+  /** Counts the titles with these very words, among the most cited papers that have all words of `among`. */
+  async titlesWith(name: string, among = name): Promise<number> {
+    const titles = (await this.names.titles?.(among)) ?? [];
+    return titles.filter((title) => ` ${fold(title)} `.includes(` ${fold(name)} `)).length;
   }
 
   /** "The edge bundling paper" is the best search hit with these words in its title. */

@@ -1,5 +1,5 @@
 /** Reads one clause: takes out its qualifiers, finds its names, and lets the model say what is asked of them. */
-import { closingTerm } from './closing-term.ts';
+import { termsIn } from './field-terms.ts';
 import { doubtfulOdds, findNames, joinsTwo, likelyOdds, type Name } from './find-names.ts';
 import { type Intent, intentRules } from './intents.ts';
 import { type NamedList, takeLists } from './list-names.ts';
@@ -54,9 +54,9 @@ export async function readClause(typed: readonly Word[], reader: Reader, variati
   const isOutside = (word: Word): boolean =>
     word.folded === 'L' || isQuoted(word) || variation.plain?.includes(word) === true;
   const tagged = variation.mayBeStatement ? model.nameOdds(words) : nameOdds(words, model);
-  const term = await closingTerm(words, tagged, lookups, model);
+  const terms = await termsIn(words, tagged, lookups, model);
   const odds = tagged.map((each, at) =>
-    isOutside(words[at]!) ? -Infinity : at < term ? each : Math.max(each, likelyOdds),
+    isOutside(words[at]!) ? -Infinity : terms.includes(words[at]!) ? Math.max(each, likelyOdds) : each,
   );
   const names = await findNames(words, odds, lookups, model);
   const frame = words.flatMap(({ folded }, at) => {

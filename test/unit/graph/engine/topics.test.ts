@@ -135,7 +135,14 @@ it('ranks first what nearly all cite, where the graph is only a topic and its re
 });
 
 describe('a term with words that questions use too', () => {
-  const terms = ['Protected areas', 'Big data', 'Land use', 'Payment for watershed services', 'Refinement'];
+  const terms = [
+    'Protected areas',
+    'Big data',
+    'Land use',
+    'Payment for watershed services',
+    'Refinement',
+    'Surface passivation',
+  ];
   const titles = [...terms, 'Protected species', 'Missing data', 'Payment cards', 'Artificial intelligence'];
   const papers = titles.flatMap((title, term) =>
     ['Peru', 'Chile', 'Kenya', 'Laos', 'Mali', 'Fiji'].map((place) =>
@@ -154,8 +161,15 @@ describe('a term with words that questions use too', () => {
     return question?.of?.text.replace(' (topic)', '');
   };
 
+  it.each(['protected areas', 'big data', 'payment for watershed services', 'surface passivation'])(
+    'stays whole at the start: %s',
+    async (term) => {
+      expect(await subjectOf(`${term} for dummies`)).toBe(term);
+    },
+  );
+
   it.each([...terms, 'Artificial intelligence'].map((term) => term.toLowerCase()))('stays whole: %s', async (term) => {
-    for (const frame of ['X', 'history of X', 'best papers on X'])
+    for (const frame of ['X', 'history of X', 'best papers on X', 'who works on X'])
       expect(await subjectOf(frame.replace('X', term)), frame).toBe(term);
   });
 });
