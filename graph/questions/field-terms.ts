@@ -41,7 +41,7 @@ export async function termsIn(
   return runs.length > 0 || terms.length > 0 || words.some(isQuoted) ? terms : onlyTerm(words, lookups, model);
 }
 
-/** After a preposition, one title with the question's last words is enough. */
+/** For the whole text, and after a preposition, one title with the question's last words is enough. */
 async function closingTerm(
   words: readonly Word[],
   odds: readonly number[],
@@ -49,12 +49,15 @@ async function closingTerm(
   model: QuestionModel,
 ): Promise<Word[]> {
   if (!mayEndTerm(words.at(-1))) return [];
-  for (let start = Math.max(1, words.length - maxWords); start < words.length - 1; start++) {
+  for (let start = Math.max(0, words.length - maxWords); start < Math.max(1, words.length - 1); start++) {
     if (odds.slice(start).every((each) => each > 0)) break;
-    const [before, first] = [words[start - 1]!.folded, words[start]!.folded];
-    // Examples have "a roadmap for learning X", although titles have "deep learning radiomics".
-    const isAsking = model.isCommon(first) && model.knowsPair(before, first) && model.knowsPair(first, 'X');
-    if (!preposition.test(before) || grammarWords.has(first) || isAsking) continue;
+    const [before, first] = [words[start - 1]?.folded ?? '^', words[start]!.folded];
+    // Examples have "clusters" alone, and "a roadmap for learning X", although titles have "deep learning radiomics".
+    const isAsking =
+      words.length === 1
+        ? model.isCommon(first) || (model.knowsPair('^', first) && model.knowsPair(first, '$'))
+        : start > 0 && model.isCommon(first) && model.knowsPair(before, first) && model.knowsPair(first, 'X');
+    if ((start > 0 && !preposition.test(before)) || grammarWords.has(first) || isAsking) continue;
     const name = nameOf(words.slice(start));
     if ((await lookups.isInTitles(name)) && (await lookups.topic(name)).length > 0) return words.slice(start);
   }

@@ -5,7 +5,6 @@
 import { maxRequestWords } from '../answers/bounds.ts';
 import type { AskedFormat, Question } from '../answers/question.ts';
 import { fold } from '../model/folding.ts';
-import { grammarWords } from '../model/words.ts';
 import { clausesOf } from './clauses.ts';
 import { intentRules } from './intents.ts';
 import { type Interpretation, interpret, type Weighed } from './interpret.ts';
@@ -36,7 +35,6 @@ export type Understanding =
   | ({ readonly is: 'not-understood' } & Refusal);
 
 const mostChoices = 6;
-const maxTopicWords = 4;
 /** Between the weights of the meaning taken and of others worth naming. */
 const nearlyAsLikely = 1;
 /** A question is run from this probability, and offered from the lower one. */
@@ -59,7 +57,7 @@ export async function understand(
   const titles = (await titledAs(text.trim(), words, reader)).map(aboutIt);
   if (titles.length > 0 && !/ (?:vs|versus) /.test(fold(text))) return chosen(titles);
   const understood = await readRequest(clausesOf(await withTitleQuoted(text, names), thisYear), reader);
-  if (titles.length === 0) return (await asBareTopic(words, understood, reader)) ?? understood;
+  if (titles.length === 0) return understood;
   const isCompared = understood.is === 'understood' && understood.question.ask === 'compare';
   return isCompared ? { ...understood, also: titles.map(({ question }) => question) } : chosen(titles);
 }
@@ -77,24 +75,6 @@ async function titledAs(text: string, words: readonly Word[], { model, lookups }
   if (titled.length > 0 || !isQuestion || words.length < 5) return titled;
   const begun = (await lookups.names.titles?.(text))?.find((title) => fold(title).startsWith(`${fold(text)} `));
   return begun === undefined ? [] : lookups.exactly(begun);
-}
-
-/** Takes a phrase of the graph's titles as a topic, although it has words of questions: "read-only transactions". */
-async function asBareTopic(
-  words: readonly Word[],
-  read: Understanding,
-  { model, lookups }: Reader,
-): Promise<Understanding | undefined> {
-  if (words.length > maxTopicWords || read.is === 'several') return undefined;
-  if ([words[0]!, words.at(-1)!].some(({ folded }) => grammarWords.has(folded))) return undefined;
-  const question = read.is === 'understood' ? read.question : undefined;
-  const name = nameOf(words);
-  // "Clusters" and "list" are commands, and "refinement" is none.
-  if (words.length === 1 && (question !== undefined || model.isCommon(words[0]!.folded))) return undefined;
-  if (question?.ask === 'paper' && (question.of?.kind !== 'topic' || question.of.text === name)) return undefined;
-  const [topic] = (await lookups.isInTitles(name)) ? await lookups.topic(name) : [];
-  if (topic === undefined || (topic.subject.thin && question !== undefined)) return undefined;
-  return { is: 'understood', question: aboutIt(topic).question, also: question ? [question] : [] };
 }
 
 function aboutIt({ subject, weight }: Meaning): Weighed {

@@ -39,7 +39,7 @@ export function fitModel(): Buffer {
   const rare = [...counts.keys()].slice(commonWords).filter((word) => /^[a-z]{4,}$/.test(word));
   const compounding = [...counts.keys()]
     .slice(0, 2 * commonWords)
-    .filter((word) => /^[a-z]{3,}$/.test(word) && !grammarWords.has(word) && !besideNames.test(word));
+    .filter((word) => /^[a-z]{3,}(?<!ed|able)$/.test(word) && !grammarWords.has(word) && !besideNames.test(word));
   const asking = examples.filter(({ intent }) => !['other', 'context', 'restriction'].includes(intent));
   const words = [...new Set([...wordCounts(asking).keys()].flatMap((word) => [word, ...word.split(' ')]))];
   const [commonSet, roots, names] = [new Set(common), new Set(words.map(rootOf)), readNames()];
