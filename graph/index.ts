@@ -3,7 +3,7 @@
 export { bounds } from './answers/bounds.ts';
 export type { Cluster, ClustersAnswer, ClustersQuery } from './answers/clusters.ts';
 export type { AuthorsAnswer, Comparison, SystemsAnswer } from './answers/comparison.ts';
-export type { FieldAnswer, Lineage, LineageQuery, StemmaAnswer } from './answers/lineage.ts';
+export type { FieldAnswer, Lineage, StemmaAnswer } from './answers/lineage.ts';
 export type { ComparedLists, Entry, ListAnswer } from './answers/list.ts';
 export type { Paper, PaperDetails } from './answers/paper.ts';
 export type { MainPathAnswer, PathsAnswer } from './answers/paths.ts';
@@ -31,76 +31,31 @@ export {
 export type { EngineOptions } from './engine/engine.ts';
 export type { Bibliography, OwnReference } from './engine/library-view.ts';
 export { nextTurn } from './engine/memory/next-turn.ts';
-export { defaultMaxCitations, type ScopeLimits } from './engine/memory/scope.ts';
 export { VersionCache } from './engine/memory/version-cache.ts';
 export { namedPaper } from './engine/named-paper.ts';
-export { typicalPaper } from './engine/names/topic-papers.ts';
 export type { GivenList } from './engine/queries/compare/compare-lists.ts';
 export { limitRule } from './engine/queries/lineage.ts';
 export type { NeighboursQuery } from './engine/queries/neighbours.ts';
 export type { Stats } from './engine/queries/stats.ts';
 export type { TopicQuestions } from './engine/queries/study/stage-titles.ts';
 export { planRows, totalHours, weekAndHours } from './export/plan-rows.ts';
-export { type SearchPathMethod, searchPathMethods } from './lineage/main-path/search-path-count.ts';
-export type { Citation, LineageDirection, NeighbourDirection } from './model/citation.ts';
+export type { Citation, LineageDirection } from './model/citation.ts';
 export type { Concept } from './model/concept.ts';
 export { type ErrorCode, isStemmaError, StemmaError } from './model/errors.ts';
-export { fold, foldLetters, searchWords } from './model/folding.ts';
-export {
-  aliasSchemes,
-  type Identifiers,
-  type IdScheme,
-  identifierKeys,
-  idSchemes,
-  parseAcmNumber,
-  parseArxivId,
-  parseDoi,
-  parseIdentifier,
-  type Scheme,
-  toKey,
-} from './model/identifiers.ts';
-export { surname } from './model/name-parts.ts';
-export type {
-  Alias,
-  Author,
-  PaperCounts,
-  PaperRecord,
-  PaperStatus,
-  PaperType,
-  ReferenceString,
-  ReferencesStatus,
-  StoredPaper,
-} from './model/paper.ts';
+export { fold, searchWords } from './model/folding.ts';
+export { identifierKeys, parseIdentifier } from './model/identifiers.ts';
+export type { PaperRecord, PaperType, StoredPaper } from './model/paper.ts';
 export { describePaper, labelOf, labelsOf } from './model/paper-label.ts';
 export {
-  type EntryKind,
-  type EntryLink,
   type EntryStatus,
-  type LinkRole,
-  type ListItem,
   type ListSummary,
-  type MatchCandidate,
-  type MatchEvidence,
   type ReadingList,
   type StoredEntry,
-  scholarlyKinds,
   summarizeList,
 } from './model/reading-list.ts';
-export { onlyBeside, type PrerequisiteFacts, reasonsInWords, restsOn, treeCount } from './model/reasons-in-words.ts';
+export { onlyBeside, reasonsInWords, restsOn, treeCount } from './model/reasons-in-words.ts';
 export { shorten } from './model/shorten.ts';
 export type { System } from './model/system.ts';
 export { formatAskedFor } from './questions/qualifiers.ts';
-export type {
-  ApplyResult,
-  ChangeCounts,
-  CountedPaper,
-  Expansion,
-  GraphChanges,
-  GraphStore,
-  ListContents,
-  ListLine,
-  Page,
-  StoreStats,
-  TopologyRow,
-} from './store/graph-store.ts';
-export { type OpenStoreOptions, openStore, writeImportFiles } from './store/open-store.ts';
+export type { CountedPaper, GraphChanges, GraphStore } from './store/graph-store.ts';
+export { openStore, writeImportFiles } from './store/open-store.ts';

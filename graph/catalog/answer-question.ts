@@ -29,7 +29,7 @@ export function definitionOf(kind: Kind): QuestionDefinition {
   return questions[name];
 }
 
-/** How the answer of a kind names its papers. */
+/** Returns the functions that list the papers and roots in an answer to this kind of question. */
 export function papersOf(kind: Question['ask']): Pick<QuestionDefinition, 'papers' | 'roots'> {
   if (kind !== 'paper') return definitionOf(kind);
   return {
@@ -65,7 +65,7 @@ const adapters: { readonly [A in Question['ask']]?: Adapter<A> } = {
   ancestors: lineage,
   'most-cited': async (question, handle, engine) => {
     const answer = await handle(await onlyAbout(engine, question));
-    // These words were first released with a page of papers as their answer.
+    // A release answered this question with a page of papers, so keep `next` and each paper's fields on its item.
     return { ...answer, items: answer.items.map((item) => ({ ...item.paper, ...item })), next: null };
   },
   path: ({ of, and }, handle) => handle({ from: of, to: and }),
@@ -151,7 +151,7 @@ async function onlyPapers(engine: Engine, { by, list }: Narrowed): Promise<{ onl
   return { only: by === undefined ? [...ids] : written.filter((id) => ids.has(id)) };
 }
 
-/** The same, and of these only the papers whose title, keywords and abstract have all the words of `about`. */
+/** Like `onlyPapers`, but keeps only the papers whose title, keywords and abstract have all the words of `about`. */
 async function onlyAbout(engine: Engine, question: Narrowed): ReturnType<typeof onlyPapers> {
   const [{ about }, selected] = [question, await onlyPapers(engine, question)];
   if (about === undefined) return selected;

@@ -10,13 +10,13 @@ function idsOf({ question, answer }: Answered): { readonly roots: string[]; read
   return { roots: roots?.(answer).map(idOf) ?? [], papers: papers(answer).map(idOf) };
 }
 
-/** Each id once: what was asked about first, then what was found. */
+/** Returns the ids of the papers asked about, then of those found, each once. */
 export function answeredPapers(answered: Answered): string[] {
   const { roots, papers } = idsOf(answered);
   return [...new Set([...roots, ...papers])];
 }
 
-/** Without the papers that were asked about. */
+/** Returns the ids of the papers found, without those that were asked about. */
 export function foundPapers(answered: Answered): string[] {
   const { roots, papers } = idsOf(answered);
   const asked = new Set(roots);

@@ -22,7 +22,7 @@ export interface Dialect {
   readonly defaults?: Readonly<Record<string, unknown>>;
 }
 
-/** How a query, whose names are resolved, is answered from the graph. */
+/** Answers a query from the graph. The query has subjects or ids in place of names. */
 export interface QueryDefinition<Query, Defaults, Output> {
   readonly defaults: Defaults;
   run(store: GraphStore, loaded: LoadedGraph, query: Query, context: QueryContext): Promise<Output>;
@@ -53,9 +53,9 @@ export interface QuestionDefinition<Input = Record<string, unknown>, Output = ob
   conflict?(input: Input): { readonly parameter: string; readonly message: string } | null;
   readonly answer: z.ZodType;
   handle(input: Input, context: QuestionContext): Promise<Output>;
-  /** The papers that the answer found, for exports; its reasons may name others. */
+  /** The papers that an export of the answer has. Papers that appear only in its explanations are left out. */
   papers(answer: Output): readonly NamedPaper[];
-  /** The papers asked about, where the answer is what builds on them, comes before them or is like them. */
+  /** The papers asked about, for answers that list their descendants, prerequisites or similar papers. */
   roots?(answer: Output): readonly NamedPaper[];
   /** The question in words. @param subjects as `handle` resolved them, in order */
   say(input: Input, ...subjects: Subject[]): string;

@@ -11,7 +11,7 @@ export const fieldDefaults = { limit: 300 } as const;
 
 const { tree, path, topics, 'most-cited': mostCited, 'main-path': mainPath, ...others } = definitions;
 
-/** Five have another name than their question. The last two have only a route. */
+/** The engine's methods by name. `field` and `readingOrder` are not in the catalog: only their routes call them. */
 const queries = {
   ...others,
   stemma: tree,

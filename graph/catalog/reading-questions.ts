@@ -27,7 +27,7 @@ export const prerequisitesQuestion = defineQuestion({
   defaults: { limit: 12, relatedLimit },
   run: async (store, loaded, { except = [], ...query }: PrerequisitesQuery & { except?: readonly string[] }) => {
     const owned = new Set(except);
-    // Each further paper costs time, and those far down the ranking are no prerequisites.
+    // Ask for extra papers to replace those left out, but at most 100: each costs time, and low ranks are no prerequisites.
     const found = await prerequisitesOf(store, loaded, { ...query, limit: query.limit + Math.min(owned.size, 100) });
     const others = <T extends { paper: { id: string } }>(items: readonly T[]) =>
       items.filter(({ paper }) => !owned.has(paper.id));

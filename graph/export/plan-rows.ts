@@ -35,7 +35,7 @@ export function planRows({ materials = [], papers }: Stage, weeks: Plan['weeks']
   ];
 }
 
-/** ", week 2, 1.25 h", without what is unknown. Hours come in quarters and are not rounded, so that the rows add up to the total. */
+/** Returns ", week 2, 1.25 h", leaving out unknown parts. Hours come in quarters and are not rounded, so that the rows add up to the total. */
 export function weekAndHours({ week, hours, lengthUnknown }: PlanRow, unit = 'h'): string {
   return `${week === undefined ? '' : `, week ${week}`}${lengthUnknown ? '' : `, ${hours} ${unit}`}`;
 }

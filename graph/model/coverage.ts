@@ -2,7 +2,7 @@
 
 import type { PaperCounts, ReferencesStatus } from './paper.ts';
 import { labelOf } from './paper-label.ts';
-import { counted } from './phrasing.ts';
+import { counted, plural } from './phrasing.ts';
 import { printNumber } from './print-number.ts';
 import { quoted } from './topic.ts';
 
@@ -27,16 +27,16 @@ export function lacksReferences({ referencesStatus }: Covered): boolean {
 
 /** "20 of 16,986 citing papers are here." Says that there are none only if a source counted none. */
 export function citersHere({ counts: { citations, worldwide } }: Covered): string {
-  const here = `${counted(citations, 'citing paper')} ${citations === 1 ? 'is' : 'are'} here`;
+  const here = `${counted(citations, 'citing paper')} ${plural(citations, 'is', 'are')} here`;
   if (worldwide === undefined)
     return citations === 0 ? 'Citing papers have not been fetched.' : `${here}; there may be more.`;
   if (worldwide <= citations)
     return citations === 0 ? 'The sources know no paper that cites it.' : `${here}; the sources count no more.`;
-  return `${printNumber(citations)} of ${counted(worldwide, 'citing paper')} ${citations === 1 ? 'is' : 'are'} here.`;
+  return `${printNumber(citations)} of ${counted(worldwide, 'citing paper')} ${plural(citations, 'is', 'are')} here.`;
 }
 
 export function referencesHere({ counts: { references }, referencesStatus }: Covered): string {
-  const here = `${counted(references, 'reference')} ${references === 1 ? 'is' : 'are'} here`;
+  const here = `${counted(references, 'reference')} ${plural(references, 'is', 'are')} here`;
   if (referencesStatus === 'known') return `${here}.`;
   if (references > 0) return `${here}; the rest have not been fetched.`;
   return referencesStatus === 'none-reported'
@@ -108,7 +108,7 @@ export function untitledWorks(answer: unknown): Untitled[] {
   return [...found.values()].sort((a, b) => b.counts.citations - a.counts.citations);
 }
 
-/** A longer command could not be read. */
+/** The most works that the suggested command names, so that it stays readable. */
 const maxNamed = 25;
 
 /** Gives the command that fetches the titles which an answer lacks; null when all its papers have theirs. */

@@ -10,7 +10,7 @@ const definers = [
   `are (?=[\\w ,-]*s )${kind}`,
   '(?:(?:denotes?|consists? of|comprises?) |(?:is|are) (?:the \\w+|a (?:way|process|feature)) (?:of|to) )',
 ];
-/** Such a sentence praises the term, reports a result, or says why it matters. */
+/** Signs that a sentence is no definition: it praises the term, reports a result, or says why it matters. */
 const undefining = [
   /\b(?:we|our|but|though|this (?:study|paper|work)|(?:that|which) ha(?:s|ve)|the (?:first|best|most))\b/i,
   /\b(?:is|are) (?:an?|the) (?:\w+ly )?(?:major|leading|key|common|popular|advanced|emerging|promising|effective|vital|well-known|used)\b/i,

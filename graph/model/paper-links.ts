@@ -22,7 +22,7 @@ const resolvers: Readonly<Record<string, { readonly label: string; readonly addr
   acl: { label: 'ACL Anthology', address: 'https://aclanthology.org/' },
 };
 
-/** Where the paper can be looked up, the best first. Slashes stay, all else that an address could trip over is encoded. */
+/** Returns a link for each identifier, the best first. Identifiers are percent-encoded, except their slashes. */
 export function identifierLinks(identifiers: Identifiers): OutsideLink[] {
   return Object.entries(resolvers).flatMap(([scheme, resolver]) => {
     const value = identifiers[scheme as Scheme];
@@ -32,7 +32,7 @@ export function identifierLinks(identifiers: Identifiers): OutsideLink[] {
   });
 }
 
-/** The address when a browser may be sent there, else null: lists and records may say `javascript:`. */
+/** Returns the URL only if it is HTTP or HTTPS: lists and records can hold `javascript:` links. */
 export function webAddress(url: string | null): string | null {
   return url !== null && /^https?:\/\//i.test(url) && URL.canParse(url) ? url : null;
 }

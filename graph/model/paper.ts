@@ -6,24 +6,10 @@ import type { Influence } from './citation.ts';
 import type { Identifiers } from './identifiers.ts';
 
 /** CSL's vocabulary where it has a word; `document` when nothing is known. */
-export type PaperType =
-  | 'article-journal'
-  | 'paper-conference'
-  | 'article' // a preprint
-  | 'book'
-  | 'chapter'
-  | 'thesis'
-  | 'report'
-  | 'dataset'
-  | 'software'
-  | 'webpage'
-  | 'document';
-
-/** All of `PaperType`, to check what files say. */
-export const paperTypes: readonly PaperType[] = [
+export const paperTypes = [
   'article-journal',
   'paper-conference',
-  'article',
+  'article', // a preprint
   'book',
   'chapter',
   'thesis',
@@ -32,7 +18,8 @@ export const paperTypes: readonly PaperType[] = [
   'software',
   'webpage',
   'document',
-];
+] as const;
+export type PaperType = (typeof paperTypes)[number];
 
 export type PaperStatus = 'full' | 'stub';
 
@@ -106,16 +93,9 @@ export interface ReaderNotes {
   readonly zotero?: string;
 }
 
-/** A paper as the stores keep it: one row a work. Everything here is derived from its records and reference strings. */
-export interface StoredPaper {
-  readonly id: string;
-  /** Assigned once by the library; absent while neither title nor author is known. */
-  readonly citationKey?: string;
-  /** The keys that it had before. Only the entries of an export have them. */
-  readonly formerKeys?: readonly string[];
+/** The fields that a paper and each of its records have. */
+interface Description {
   readonly title: string;
-  /** Absent for a real title. The words of any other say nothing reliable about a topic. */
-  readonly titleStatus?: TitleStatus;
   /** Names under which people ask for it ("Raft", "Paxos"), best first. */
   readonly shortNames: readonly string[];
   readonly year: number | null;
@@ -128,16 +108,27 @@ export interface StoredPaper {
   readonly identifiers: Identifiers;
   /** Where the text can be read, if a list or record says. */
   readonly url: string | null;
-  readonly status: PaperStatus;
   readonly referencesStatus: ReferencesStatus;
   /** How many references a source says the paper has; null when none says. */
   readonly reportedReferenceCount: number | null;
-  /** How many works cite it worldwide: the highest count of any source. */
+  /** How many works cite it worldwide, as a source counts them. A paper has the highest count of its records. */
   readonly reportedCitationCount?: number;
   /** A source says that it was retracted or withdrawn; absent when none does. */
   readonly retracted?: true;
   readonly print?: PrintDetails;
   readonly notes?: ReaderNotes;
+}
+
+/** A paper as the stores keep it: one row a work. Everything here is derived from its records and reference strings. */
+export interface StoredPaper extends Description {
+  readonly id: string;
+  /** Assigned once by the library; absent while neither title nor author is known. */
+  readonly citationKey?: string;
+  /** The keys that it had before. Only the entries of an export have them. */
+  readonly formerKeys?: readonly string[];
+  /** Absent for a real title. The words of any other say nothing reliable about a topic. */
+  readonly titleStatus?: TitleStatus;
+  readonly status: PaperStatus;
 }
 
 /** References and citations inside this graph. */
@@ -153,7 +144,7 @@ export interface PaperFile {
 }
 
 /** One version of a work as one source describes it: evidence, kept as it came. */
-export interface PaperRecord {
+export interface PaperRecord extends Description {
   /** `source:native id`, unique. */
   readonly key: string;
   readonly source: string;
@@ -161,30 +152,12 @@ export interface PaperRecord {
   readonly paper: string;
   /** The user's own key for it: from a BibTeX file, or pinned in Zotero. */
   readonly citationKey?: string;
-  readonly title: string;
-  readonly authors: readonly Author[];
-  readonly year: number | null;
-  readonly publishedOn: string | null;
-  readonly venue: string | null;
-  readonly type: PaperType;
-  readonly abstract: string | null;
-  readonly identifiers: Identifiers;
-  readonly url: string | null;
-  readonly shortNames: readonly string[];
   /** The version that the DOI names, if the record describes another: the journal article of a conference paper. */
   readonly doiVersion?: Pick<PaperRecord, 'year' | 'venue' | 'type' | 'print'>;
   /** Where the source took it from, as it says itself. */
   readonly provenance: string | null;
   /** The PDF that it was read from. Only the library has it: no answer and no export does. */
   readonly file?: PaperFile;
-  readonly referencesStatus: ReferencesStatus;
-  readonly reportedReferenceCount: number | null;
-  /** How many works cite it, as the source counts. */
-  readonly reportedCitationCount?: number;
-  /** The source says that it was retracted or withdrawn. */
-  readonly retracted?: true;
-  readonly print?: PrintDetails;
-  readonly notes?: ReaderNotes;
 }
 
 /** One line of a reference list as printed, with what it was taken to mean. */

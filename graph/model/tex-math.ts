@@ -46,7 +46,7 @@ function isFormula(text: string, next: string): boolean {
   return /^(?! )[\w()+\-*/=<>,.|' ]+(?<! )$/.test(text) && !/[a-z]{4}/.test(text) && !/\d/.test(next);
 }
 
-/** With those of packages, and those that Crossref writes for the brackets of HTML tags. */
+/** Characters by TeX command, including commands of packages and those that Crossref writes for the brackets of HTML tags. */
 export const symbols: ReadonlyMap<string, string> = new Map([
   ...mathSymbols,
   ...Object.entries({ leqslant: '≤', geqslant: '≥', less: '<', greater: '>', lt: '<', gt: '>' }),

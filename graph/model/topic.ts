@@ -38,7 +38,7 @@ interface MaybeThin {
   readonly onTopic?: number;
 }
 
-/** The words with which a subject is fetched. */
+/** Returns the search words for fetching papers on a subject. */
 export function topicWordsOf({ text }: MaybeThin): string {
   return text.replace(/ \(topic\)$/, '');
 }

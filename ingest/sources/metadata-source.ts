@@ -52,11 +52,11 @@ export interface CitingOptions {
   /** Only works published on this ISO date or later. */
   readonly since?: string;
   readonly newestFirst?: boolean;
-  /** Only their citing sentences are wanted. */
+  /** The citing works are requested only for their citing sentences, so the request is optional. */
   readonly forQuotes?: boolean;
 }
 
-/** `influence` brings citing sentences and summaries, without which the graph is whole. */
+/** `influence` fetches citing sentences and summaries, which are optional. */
 export type SourceOperation = 'look-up' | 'search' | 'references' | 'citations' | 'influence';
 
 /** A question that stayed without an answer, so that a report can name what is missing. */
@@ -126,5 +126,4 @@ export interface MetadataSource {
   requests?(): SourceRequests;
   /** What asking would take; absent when it takes nothing. */
   readonly planner?: SourcePlanner;
-  close(): Promise<void>;
 }

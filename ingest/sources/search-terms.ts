@@ -13,7 +13,7 @@ const operators = ['AND', 'OR', 'NOT'] as const;
 /** Without operators or quotes, parentheses are part of the words. */
 const hasSyntax = (text: string): boolean => /["“]|\b(?:AND|OR|NOT)\b/.test(text);
 
-/** @throws StemmaError `bad-input` */
+/** Parses a topic into a tree of terms. @throws StemmaError `bad-input` for an open parenthesis or a missing operand */
 export function parseTerms(text: string): SearchTerms {
   if (!hasSyntax(text)) return { words: text, isPhrase: false };
   const parts = text.replace(/[“”]/g, '"').split(/("[^"]*"|[()]|(?<![^\s()"])(?:AND|OR|NOT)(?![^\s()"]))/);
@@ -47,7 +47,7 @@ export function parseTerms(text: string): SearchTerms {
   return terms;
 }
 
-/** The plain words of each way to fit the terms, eight at most. Words after NOT are left out. */
+/** Expands the terms into at most eight plain searches: "(a OR b) c" gives "a c" and "b c". Words after NOT are left out. */
 export function alternativesOf(terms: SearchTerms): string[] {
   if ('words' in terms) return [terms.words];
   const [left, right] = [alternativesOf(terms.left), alternativesOf(terms.right)];

@@ -1,6 +1,6 @@
 /** A search by topic. */
 export interface TopicQuery {
-  /** As `parseTerms` reads them, if the source `searchesForAllWords`; else plain words. */
+  /** May have the operators and phrases of `parseTerms` if the source has the capability `searchesForAllWords`; else plain words. */
   readonly words: string;
   /** A source may return fewer where more would cost much time. */
   readonly limit: number;

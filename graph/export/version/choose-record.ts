@@ -82,7 +82,7 @@ function isSameVersion(a: Version, b: Version): boolean {
 
 type Place = { readonly volume?: string | undefined; readonly pages?: string | undefined };
 
-/** Of two descriptions of one work. Databases agree on volume or first page more often than on the name of the venue. */
+/** Whether two records of one work agree in volume or first page. Databases agree on these more often than on the venue's name. */
 export function isSamePlace(a: Place = {}, b: Place = {}): boolean {
   const [volume, otherVolume, page, otherPage] = [a.volume, b.volume, a.pages, b.pages].map(
     (text) => /[1-9]\d*/.exec(text ?? '')?.[0],

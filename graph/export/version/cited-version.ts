@@ -145,7 +145,7 @@ function isOfVersion({ title, year, print, imprint, identifiers, raw }: ReadRefe
   const volume = version.print?.volume;
   const { doi } = version.identifiers;
   if (doi !== undefined && identifiers.doi !== undefined) return identifiers.doi === doi;
-  // A database's reference without title was joined by its place, and its journal may be abbreviated past recognition.
+  // Do not compare the journal of a database's reference: it may be abbreviated past recognition. Use year, volume and page.
   if (print !== undefined && ((title === null && year === version.year) || isSamePlace(print, version.print)))
     return true;
   const isSameTime =

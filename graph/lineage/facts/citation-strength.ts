@@ -3,6 +3,7 @@
  * while nothing is known of any.
  */
 import type { CitationKind, Influence, MentionPlace } from '../../model/citation.ts';
+import { citationKinds } from '../../model/citation.ts';
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { lowerBound } from '../arrays/sorted-numbers.ts';
 
@@ -17,17 +18,8 @@ const weightOfPlace: Readonly<Record<MentionPlace, number>> = {
   evaluation: 0.2,
 };
 
-const kinds: readonly CitationKind[] = [
-  'builds-on',
-  'extends',
-  'answers',
-  'alternative-to',
-  'uses',
-  'compares',
-  'background',
-];
 /** The kinds by which one paper comes from another. */
-export const descentKinds: ReadonlySet<CitationKind> = new Set(kinds.slice(0, 4));
+export const descentKinds: ReadonlySet<CitationKind> = new Set(citationKinds.slice(0, 4));
 
 const mostMentions = 254;
 const weightSteps = 10;
@@ -72,7 +64,7 @@ export class CitationStrength {
     }
     if (how !== undefined) {
       this.#kinds ??= new Uint8Array(citationCount);
-      this.#kinds[at] = 1 + kinds.indexOf(how);
+      this.#kinds[at] = 1 + citationKinds.indexOf(how);
     }
   }
 
@@ -120,7 +112,7 @@ export class CitationStrength {
 
   kind(citing: number, cited: number): CitationKind | undefined {
     const at = this.#kinds === undefined ? -1 : this.#find(citing, cited);
-    return at < 0 ? undefined : kinds[this.#kinds![at]! - 1];
+    return at < 0 ? undefined : citationKinds[this.#kinds![at]! - 1];
   }
 
   /** Whether anything is known of how the paper speaks of any of its references. */
@@ -132,7 +124,7 @@ export class CitationStrength {
   kindsOf(citing: number): CitationKind[] {
     if (this.#kinds === undefined || largestIn(this.#graph, this.#kinds, citing) === 0) return [];
     const stated: CitationKind[] = [];
-    for (const kind of rowIn(this.#graph, this.#kinds, citing)) if (kind > 0) stated.push(kinds[kind - 1]!);
+    for (const kind of rowIn(this.#graph, this.#kinds, citing)) if (kind > 0) stated.push(citationKinds[kind - 1]!);
     return stated;
   }
 

@@ -27,8 +27,6 @@ export interface BibtexFile {
   readonly comments: readonly { readonly line: number; readonly text: string }[];
   /** Texts of `@comment{jabref-meta: …}`, where JabRef keeps its groups. */
   readonly jabref: readonly string[];
-  /** How many `@string` and `@preamble` there are. */
-  readonly definitions: number;
 }
 
 // Not within a word: an address of mail is no entry.
@@ -56,7 +54,6 @@ class BibtexScanner {
   readonly #entries: BibtexEntry[] = [];
   readonly #comments: { line: number; text: string }[] = [];
   readonly #jabref: string[] = [];
-  #definitions = 0;
   #at = 0;
   readonly #lineOf: (offset: number) => number;
   #wasted = 0;
@@ -77,7 +74,7 @@ class BibtexScanner {
       const start = this.#match(entryStart, at);
       if (start !== null) this.#readBlock(at, start[1]!.toLowerCase(), start[2]!);
     }
-    return { entries: this.#entries, comments: this.#comments, jabref: this.#jabref, definitions: this.#definitions };
+    return { entries: this.#entries, comments: this.#comments, jabref: this.#jabref };
   }
 
   #readBlock(start: number, type: string, open: string): void {
@@ -90,14 +87,13 @@ class BibtexScanner {
       else this.#skipBlock(open);
       const text = this.#text.slice(start, this.#at);
       if (/^@\w+\s*\{\s*jabref-meta:/i.test(text)) this.#jabref.push(text);
-      else if (type === 'preamble' && !commented) this.#definitions++;
-      else if (commented || /@\s*[a-z]+\s*[{(]/i.test(text.slice(1))) this.#comments.push({ line, text });
+      else if (commented || (type === 'comment' && /@\s*[a-z]+\s*[{(]/i.test(text.slice(1))))
+        this.#comments.push({ line, text });
       return;
     }
     const key = type === 'string' ? '' : this.#readLabel();
     const fields = this.#readFields(open === '{' ? '}' : ')');
     if (type === 'string') {
-      this.#definitions++;
       for (const [name, value] of fields) this.#strings.set(name, value);
       return;
     }

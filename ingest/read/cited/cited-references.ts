@@ -47,10 +47,10 @@ function inOneByte(text: string): string {
   return /[^\0-\xff]/.test(text) ? text : Buffer.from(text, 'latin1').toString('latin1');
 }
 
-/** bibliometrix writes no space behind it. DOIs ("…3.0.CO;2-X"), entities and "2011;476:346" have one that separates nothing. */
+/** The semicolon between references, which bibliometrix writes without a space. Not one in a DOI ("…3.0.CO;2-X"), an entity or "2011;476:346". */
 const separator = /;(?:\s|$)|(?<!&#?\w{1,8}|\.[Cc][Oo]);(?=[\p{L}*[(]|\d{4}, )/u;
 
-/** Formats with an element or a tag for each reference end the last line too. Scopus wraps one long line with semicolons. */
+/** Whether line breaks separate the references. Then the last line ends with one too; Scopus only wraps a long line with semicolons. */
 function hasOneOnEachLine(field: string): boolean {
   if (field.endsWith('\n') || !field.includes('\n')) return field.endsWith('\n');
   const count = (pattern: RegExp) => field.match(pattern)?.length ?? 0;

@@ -10,12 +10,12 @@ import type { CitedReference } from '../entry/read-item.ts';
 import { referenceTo } from '../records/record-list.ts';
 import type { JsonElement } from './csl-json-elements.ts';
 
-/** A stored list reads the same in every year. */
+/** A fixed year, so that a stored list gives the same entries whenever it is read again. */
 const context = { thisYear: 2099 };
 /** Placeholders for the id and the title, which the mappings require and a saved work may lack. */
 const [noId, noTitle] = ['W0', '(no title)'];
 
-/** The works on a page of results, else the element itself. */
+/** Splits a page of results into its works. Any other element is returned as it is. */
 export function worksIn(element: JsonElement): JsonElement[] {
   const { results, data, message, 'message-type': kind } = element.value ?? {};
   // Crossref's answer to one DOI is read as CSL.
@@ -62,7 +62,7 @@ export function savedEntry({ value = {}, line, raw }: JsonElement): Bibliographi
   };
 }
 
-/** A reference that is only a source's id says something only if the file has that work too. */
+/** Completes references that are only a source's id from the file's entry with that id. Those without one are dropped and counted. */
 export function withCitedEntries(read: readonly BibliographicEntry[]): {
   entries: BibliographicEntry[];
   outside: number;

@@ -140,7 +140,7 @@ function rawText(raw: string): string {
   return text.length > longestRaw ? `${text.slice(0, longestRaw)}…` : text;
 }
 
-/** The result of reading a bibliography, which has no title or sections of its own. */
+/** The result of reading a bibliography, which has no title of its own. */
 export function bibliographyList(
   name: string,
   entries: readonly BibliographicEntry[],
@@ -148,7 +148,7 @@ export function bibliographyList(
   skipped: readonly SkippedItem[] = [],
 ): ReadListResult {
   const items = bibliographicItems(entries);
-  return { title: titleOfName(name), items, sections: [], skipped, warnings: shortened(warnings) };
+  return { title: titleOfName(name), items, skipped, warnings: shortened(warnings) };
 }
 
 /** Returns the first warnings, followed by the number of the others. */

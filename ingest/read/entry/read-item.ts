@@ -71,13 +71,6 @@ export interface ReadItem extends ListItem {
   readonly mentions: readonly PaperMention[];
 }
 
-export interface SectionHeading {
-  /** Headings from the outermost to this one. */
-  readonly path: readonly string[];
-  /** From 1. */
-  readonly line: number;
-}
-
 /** Something in the text that did not become an entry, so that nothing vanishes silently. */
 export interface SkippedItem {
   readonly line: number;
@@ -88,7 +81,6 @@ export interface SkippedItem {
 export interface ReadListResult {
   readonly title: string;
   readonly items: readonly ReadItem[];
-  readonly sections: readonly SectionHeading[];
   readonly skipped: readonly SkippedItem[];
   /** Sentences for the person, with line numbers. */
   readonly warnings: readonly string[];

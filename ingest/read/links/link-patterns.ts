@@ -4,24 +4,19 @@
  */
 import {
   type Identifiers,
+  identifiersOfDoi,
   parseAcmNumber,
   parseArxivId,
   parseDoi,
-  parseIdentifier,
 } from '../../../graph/model/identifiers.ts';
+import { withoutEmpty } from '../../../graph/model/objects.ts';
 import type { LinkHints } from './link-hints.ts';
 import { hostIs, type LinkUrl } from './link-url.ts';
-import { eventHints, slugTitle } from './venue-hints.ts';
+import { eventHints } from './venue-hints.ts';
 
 export interface Found {
   readonly identifiers?: Identifiers;
   readonly hints?: LinkHints;
-}
-
-export interface LinkPattern {
-  readonly name: string;
-  /** Null when the link is not of this kind. */
-  readonly read: (url: LinkUrl) => Found | null;
 }
 
 const arxivHosts = [
@@ -34,38 +29,28 @@ const arxivHosts = [
   '128.84.21.199',
 ];
 
-export const linkPatterns: readonly LinkPattern[] = [
-  // CiteSeerX numbers its copies `10.1.1.…`: no DOI, and no hint either.
-  { name: 'citeseerx', read: (url) => (/^citeseer/.test(url.host) ? {} : null) },
-  { name: 'arxiv', read: (url) => (arxivHosts.some((host) => hostIs(url.host, host)) ? readArxiv(url.path) : null) },
-  {
-    name: 'hugging face',
-    read: (url) => (url.host === 'huggingface.co' ? readArxiv(url.path.replace('/papers/', '/abs/')) : null),
-  },
-  { name: 'acm citation', read: readAcmCitation },
-  { name: 'ieee', read: readIeee },
-  { name: 'usenix', read: readUsenix },
-  { name: 'biorxiv', read: readBiorxiv },
-  { name: 'semantic scholar', read: readSemanticScholar },
-  { name: 'openalex', read: (url) => (hostIs(url.host, 'openalex.org') ? openalexOf(url) : null) },
-  { name: 'dblp', read: readDblp },
-  {
-    name: 'openreview',
-    read: (url) => (url.host === 'openreview.net' ? idOf('openreview', url.query.get('id')) : null),
-  },
-  { name: 'acl anthology', read: readAcl },
-  { name: 'pubmed', read: readPubmed },
-  { name: 'sciencedirect', read: readScienceDirect },
-  { name: 'doi in the address', read: readDoi },
-  { name: 'pvldb', read: readPvldb },
-  { name: 'neurips', read: readNeurips },
-  {
-    name: 'pmlr',
-    read: (url) =>
-      url.host === 'proceedings.mlr.press' ? { hints: { venue: 'PMLR', ...surnameYear(url.path) } } : null,
-  },
-  { name: 'cidr', read: readCidr },
-  { name: 'publication page', read: readPublicationPage },
+/** Each returns null for a link of another kind. */
+export const linkPatterns: readonly ((url: LinkUrl) => Found | null)[] = [
+  // The numbers in these hosts' URLs can look like DOIs, and are none.
+  ({ host }) =>
+    /^citeseer/.test(host) || hostIs(host, 'ieeexplore.ieee.org') || hostIs(host, 'sciencedirect.com') ? {} : null,
+  ({ host, path }) => (arxivHosts.some((name) => hostIs(host, name)) ? readArxiv(path) : null),
+  ({ host, path }) => (host === 'huggingface.co' ? readArxiv(path.replace('/papers/', '/abs/')) : null),
+  ({ host, path }) =>
+    hostIs(host, 'openalex.org') ? idOf('openalex', /\/(w\d+)$/i.exec(path)?.[1]?.toUpperCase()) : null,
+  ({ host, query }) => (host === 'openreview.net' ? idOf('openreview', query.get('id')) : null),
+  readAcmCitation,
+  readUsenix,
+  readBiorxiv,
+  readSemanticScholar,
+  readDblp,
+  readAcl,
+  readPubmed,
+  readDoi,
+  readPvldb,
+  readNeurips,
+  readPmlr,
+  readCidr,
 ];
 
 function readArxiv(path: string): Found | null {
@@ -87,18 +72,7 @@ function readAcmCitation(url: LinkUrl): Found | null {
   return /^\d+\.\d+$/.test(number) ? { hints: { doiCandidate: `10.1145/${number}` } } : {};
 }
 
-function readIeee(url: LinkUrl): Found | null {
-  if (!hostIs(url.host, 'ieeexplore.ieee.org')) return null;
-  const number =
-    url.query.get('arnumber') ??
-    /\/document\/(\d+)/.exec(url.path)?.[1] ??
-    /\/ielx?\d*\/.*?(\d+)\.pdf$/i.exec(url.path)?.[1] ??
-    '';
-  const digits = number.replace(/^0+/, '');
-  return /^\d+$/.test(digits) ? { hints: { ieeeNumber: digits } } : {};
-}
-
-/** The event gives venue and year; the last part of the address is usually the first author's surname. */
+/** The name of the event gives venue and year. */
 function readUsenix(url: LinkUrl): Found | null {
   if (!hostIs(url.host, 'usenix.org')) return null;
   const parts = url.path.split('/').filter((part) => part !== '');
@@ -107,21 +81,7 @@ function readUsenix(url: LinkUrl): Found | null {
       at > 0 && /^(?:conference|events?|publications|files)$/.test(parts[at - 1]!) && eventHints(part) !== null,
   );
   const file = parts.at(-1)?.replace(/\.(?:pdf|html?)$/i, '') ?? '';
-  const event = eventHints(eventAt < 0 ? file : parts[eventAt]!);
-  if (event === null) return {};
-  const surname = usenixSurname(parts, file);
-  return { hints: { ...event, ...(surname === null ? {} : { surname }) } };
-}
-
-function usenixSurname(parts: readonly string[], file: string): string | null {
-  const afterPapers = parts[parts.findIndex((part) => /^(?:full_papers|presentation)$/.test(part)) + 1];
-  const named = parts.some((part) => /^(?:full_papers|presentation)$/.test(part)) ? afterPapers! : file;
-  const surname = named
-    .replace(/\.(?:pdf|html?)$/i, '')
-    .replace(/^[a-z]+[-_]?\d{2,4}[-_]/i, '')
-    .replace(/^paper[-_]/i, '')
-    .replace(/[-_](?:html|paper|final|update|tr)$/i, '');
-  return /^[a-z]{2,}(?:-[a-z]+)?$/i.test(surname) ? surname.toLowerCase() : null;
+  return { hints: eventHints(parts[eventAt] ?? file) ?? {} };
 }
 
 function readBiorxiv(url: LinkUrl): Found | null {
@@ -139,12 +99,8 @@ function readSemanticScholar(url: LinkUrl): Found | null {
   return idOf('s2', /(?:^|\/)([0-9a-f]{40})(?:$|\/)/i.exec(url.path)?.[1]?.toLowerCase());
 }
 
-function openalexOf(url: LinkUrl): Found {
-  return idOf('openalex', /\/(w\d+)$/i.exec(url.path)?.[1]?.toUpperCase());
-}
-
 function readDblp(url: LinkUrl): Found | null {
-  if (!/^dblp(?:\.|$)/.test(url.host) && !/^(?:dblp\.org|dblp\.uni-trier\.de)$/.test(url.host)) return null;
+  if (!/^dblp(?:\.|$)/.test(url.host)) return null;
   const key = /\/rec\/(?:html\/|bibtex\/|bib\/|xml\/)?([\w-]+\/[\w-]+\/[\w./-]+?)(?:\.(?:html|xml|bib|rdf))?$/.exec(
     url.path,
   )?.[1];
@@ -164,12 +120,6 @@ function readPubmed(url: LinkUrl): Found | null {
   if (!isNcbi) return null;
   if (pmc !== undefined) return { identifiers: { pmcid: pmc.toUpperCase() } };
   return idOf('pmid', /^\/(?:pubmed\/|abstract\/med\/|article\/med\/)?(\d+)\/?$/i.exec(url.path)?.[1]);
-}
-
-function readScienceDirect(url: LinkUrl): Found | null {
-  if (!hostIs(url.host, 'sciencedirect.com')) return null;
-  const pii = /\/pii\/([SB][0-9X]+)/i.exec(url.path)?.[1];
-  return pii === undefined ? {} : { hints: { pii: pii.toUpperCase() } };
 }
 
 /** A DOI anywhere in the path or in a parameter; what publishers append to it is cut off. */
@@ -195,15 +145,9 @@ function addressDoi(url: LinkUrl, doi: string): Found {
   const at = url.path.indexOf('10.');
   const start = url.path.slice(0, Math.max(0, at));
   const cut = numberedPages.test(url.host) ? doi.replace(/\/\d{3,}(?:\/.*)?$/, '') : doi;
-  const found = doiFound(cut.replace(/\/suppl_file\/.*$/, ''));
+  const found = { identifiers: identifiersOfDoi(cut.replace(/\/suppl_file\/.*$/, '')) };
   const isCertain = at <= 1 || doiPath.test(start) || !/^10\.\d+\/[a-z]+(?:\/|$)/.test(doi);
   return isCertain ? found : { hints: { doiCandidate: cut } };
-}
-
-function doiFound(doi: string): Found {
-  const key = parseIdentifier(doi);
-  if (key?.startsWith('arxiv:')) return { identifiers: { arxiv: key.slice('arxiv:'.length) } };
-  return { identifiers: { doi } };
 }
 
 function withoutPublisherTail(doi: string): string {
@@ -223,51 +167,28 @@ function withoutPublisherTail(doi: string): string {
 function readPvldb(url: LinkUrl): Found | null {
   if (!hostIs(url.host, 'vldb.org')) return null;
   const volume = /\/pvldb\/vol(?:ume)?(\d+)/i.exec(url.path)?.[1];
-  const surname = /\/p\d+-([a-z]+)\.pdf$/i.exec(url.path)?.[1]?.toLowerCase();
   const conference = /\/conf\/(\d{4})\//.exec(url.path)?.[1];
   const year = volume !== undefined ? 2007 + Number(volume) : conference !== undefined ? Number(conference) : null;
-  return {
-    hints: {
-      venue: volume === undefined ? 'VLDB' : 'PVLDB',
-      ...(year === null ? {} : { year }),
-      ...(surname === undefined ? {} : { surname }),
-    },
-  };
+  return { hints: { venue: volume === undefined ? 'VLDB' : 'PVLDB', ...withoutEmpty({ year }) } };
 }
 
 function readNeurips(url: LinkUrl): Found | null {
   if (!/^(?:papers\.nips\.cc|proceedings\.neurips\.cc|papers\.neurips\.cc|books\.nips\.cc)$/.test(url.host))
     return null;
   const year = /\/paper(?:_files\/paper)?\/(\d{4})\//.exec(url.path)?.[1];
-  const slug = /\/\d+-([a-z0-9-]+?)(?:\.pdf)?$/i.exec(url.path)?.[1];
-  const title = slug === undefined ? null : slugTitle(slug);
-  return {
-    hints: {
-      venue: 'NeurIPS',
-      ...(year === undefined ? {} : { year: Number(year) }),
-      ...(title === null ? {} : { title }),
-    },
-  };
+  return { hints: { venue: 'NeurIPS', ...(year && { year: Number(year) }) } };
+}
+
+/** Pages are named by first author and year: `carriere20a.html`. */
+function readPmlr(url: LinkUrl): Found | null {
+  if (url.host !== 'proceedings.mlr.press') return null;
+  const year = /\/[a-z]+(\d{2})[a-z]?(?:\.html|\.pdf)?$/i.exec(url.path)?.[1];
+  return { hints: { venue: 'PMLR', ...(year && { year: 2000 + Number(year) }) } };
 }
 
 function readCidr(url: LinkUrl): Found | null {
   const year = /\/cidr(\d{4})\//i.exec(url.path)?.[1];
   return hostIs(url.host, 'cidrdb.org') && year !== undefined ? { hints: { venue: 'CIDR', year: Number(year) } } : null;
-}
-
-/** Pages of research departments whose last part spells the title. */
-function readPublicationPage(url: LinkUrl): Found | null {
-  const slug =
-    (hostIs(url.host, 'microsoft.com') && /\/research\/publication\/([^/]+)\/?$/.exec(url.path)?.[1]) ||
-    (hostIs(url.host, 'research.google') && /\/pubs\/([^/]+)\/?$/.exec(url.path)?.[1]) ||
-    null;
-  const title = slug === null ? null : slugTitle(slug);
-  return title === null ? null : { hints: { title } };
-}
-
-function surnameYear(path: string): LinkHints {
-  const found = /\/([a-z]+)(\d{2})[a-z]?(?:\.html|\.pdf)?$/i.exec(path);
-  return found === null ? {} : { surname: found[1]!.toLowerCase(), year: 2000 + Number(found[2]) };
 }
 
 function idOf(scheme: keyof Identifiers, value: string | undefined): Found {

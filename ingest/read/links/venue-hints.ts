@@ -1,10 +1,5 @@
-/** Venue, year and title words that authors and libraries put into file names: `gfs-sosp2003.pdf`, `jacm85.pdf`. */
-
-interface FileNameHints {
-  readonly title?: string;
-  readonly venue?: string;
-  readonly year?: number;
-}
+/** Venue and year that authors and libraries put into file names: `gfs-sosp2003.pdf`, `jacm85.pdf`. */
+import type { LinkHints } from './link-hints.ts';
 
 // Names that mean nothing but the venue when a year follows them directly.
 const venues: Readonly<Record<string, string>> = {
@@ -51,39 +46,21 @@ const venues: Readonly<Record<string, string>> = {
 };
 
 const venueAndYear = new RegExp(`(?:^|[^a-z])(${Object.keys(venues).join('|')})[-_']?(\\d{4}|\\d{2})(?!\\d)`, 'i');
-const fewestTitleWords = 3;
 
-/** The hints of one file name; a path without a file name gives none. */
-export function fileNameHints(path: string): FileNameHints {
-  const name = /([^/]+)\.(?:pdf|ps|ps\.gz|html?)$/i.exec(path)?.[1];
-  if (name === undefined) return {};
-  const found = venueAndYear.exec(name);
-  const year = found === null ? null : fullYear(found[2]!);
-  const title = year === null ? slugTitle(name) : null;
-  return {
-    ...(title === null ? {} : { title }),
-    ...(year === null ? {} : { venue: venueName(found![1]!), year }),
-  };
+/** Reads venue and year from the file name at the end of a path. */
+export function fileNameHints(path: string): LinkHints | null {
+  return hintsOf(venueAndYear.exec(/([^/]+)\.(?:pdf|ps|ps\.gz|html?)$/i.exec(path)?.[1] ?? ''));
 }
 
-/** `osdi-06`, `nsdi12`, `usenix2002`: the event as venue and year; null when it is none. */
-export function eventHints(event: string): { readonly venue: string; readonly year: number } | null {
-  const found = /^([a-z]+)[-_]?(\d{4}|\d{2})(?:$|[-_])/i.exec(event);
-  const year = found === null ? null : fullYear(found[2]!);
-  return year === null ? null : { venue: venueName(found![1]!), year };
+/** Reads venue and year from the name of an event: `osdi-06`, `nsdi12`, `usenix2002`. */
+export function eventHints(event: string): LinkHints | null {
+  return hintsOf(/^([a-z]+)[-_]?(\d{4}|\d{2})(?:$|[-_])/i.exec(event));
 }
 
-/** A hyphenated file name or page name as words; null when there are too few to be a title. */
-export function slugTitle(slug: string): string | null {
-  const words = slug
-    .replace(/\.(?:pdf|html?|ps)$/i, '')
-    .split(/[-_+\s]+/)
-    .filter((word) => word !== '' && !/^\d+$/.test(word));
-  return words.length < fewestTitleWords || words.some((word) => /\d{3}/.test(word)) ? null : words.join(' ');
-}
-
-function venueName(name: string): string {
-  return venues[name.toLowerCase()] ?? name.toUpperCase();
+function hintsOf(found: RegExpExecArray | null): LinkHints | null {
+  const [, name = '', digits] = found ?? [];
+  const year = digits === undefined ? null : fullYear(digits);
+  return year === null ? null : { venue: venues[name.toLowerCase()] ?? name.toUpperCase(), year };
 }
 
 // Two digits mean 1950 to 2049: older papers carry no such file names.

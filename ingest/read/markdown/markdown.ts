@@ -8,7 +8,7 @@ import { StemmaError } from '../../../graph/model/errors.ts';
 import { titleOfName } from '../entry/bibliographic-item.ts';
 import { withPlainMarkers } from '../entry/invisible.ts';
 import { checkListText, longestList } from '../entry/list-text.ts';
-import type { ReadListResult, SectionHeading, SkippedItem } from '../entry/read-item.ts';
+import type { ReadListResult, SkippedItem } from '../entry/read-item.ts';
 import { linksOf, textOf } from '../pattern/content.ts';
 import { readEntries } from '../pattern/entries.ts';
 import type { Block } from '../pattern/records.ts';
@@ -54,7 +54,6 @@ class MarkdownWalk {
   /** Whether the first first-level heading is the document's title and so no section. */
   readonly #titleLine: number;
   readonly #blocks: Block[] = [];
-  readonly #sections: SectionHeading[] = [];
   readonly #skipped: SkippedItem[] = [];
   #headings: { readonly depth: number; readonly text: string }[] = [];
 
@@ -71,11 +70,9 @@ class MarkdownWalk {
   result(source: string): ReadListResult {
     this.#walk(this.#root.children, null, null);
     const items = readEntries(this.#blocks, this.#title);
-    const entryLines = new Set(items.map(({ line, text }) => `${line} ${text}`));
     return {
       title: this.#title,
       items,
-      sections: this.#sections.filter(({ line, path }) => !entryLines.has(`${line} ${path.at(-1)}`)),
       skipped: this.#skipped,
       warnings: readingWarnings(source, this.#blocks, items, this.#skipped),
     };
@@ -101,7 +98,6 @@ class MarkdownWalk {
     if (text === '') return;
     if (!isInItem) this.#add(heading, [heading], { type: 'heading', isListed: false, parent: null, caption: null });
     this.#headings.push({ depth: heading.depth, text });
-    this.#sections.push({ path: this.#headings.map((each) => each.text), line: lineOf(heading) });
   }
 
   #readList(list: List, parent: Block | null, caption: string | null): void {

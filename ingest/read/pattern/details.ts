@@ -1,4 +1,6 @@
 /** Subordinate blocks: one without a title of its own (authors, links, a summary) describes the record above it. */
+
+import { addTo } from '../../../graph/model/group-by.ts';
 import { hasWords, textOf } from './content.ts';
 import { withFields } from './fields.ts';
 import type { ListPattern } from './list-pattern.ts';
@@ -19,9 +21,7 @@ export function attachDetails(records: readonly ListRecord[], pattern: ListPatte
       children.filter((child) => !standsAlone(child, record, pattern)),
       pattern,
     );
-    const { parent } = record.block;
-    if (!nested.has(parent)) nested.set(parent, []);
-    nested.get(parent)!.push(record);
+    addTo(nested, record.block.parent, record);
   }
   attachFollowing((nested.get(null) ?? []).reverse(), pattern);
 }

@@ -42,10 +42,7 @@ export function readPdfList(text: string, { name }: { readonly name: string }): 
     const items = bibliographicItems(
       lines.map((line, at) => (typeof line === 'string' ? referenceEntry(line, at + 1) : toEntry(line, at + 1))),
     );
-    const sections = items
-      .filter(({ section }, at) => section.length > 0 && section.join() !== items[at - 1]?.section.join())
-      .map(({ section, line }) => ({ path: section, line }));
-    return { title: name, items, sections, skipped: [], warnings: [] };
+    return { title: name, items, skipped: [], warnings: [] };
   } catch (cause) {
     throw new StemmaError('bad-input', `${name} is not a PDF.`, { cause });
   }

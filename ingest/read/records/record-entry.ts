@@ -69,7 +69,7 @@ function toCsl(fields: Fields, type: string | undefined, dateOrder: DateOrder): 
   const people = [...readPeople(fields.authors), ...groups];
   // EndNote has the editors of an edited book in the place of authors.
   const isEdited = /^edited book/i.test(fields.type ?? '') && people.length > 0;
-  // PubMed has the publisher's id of an article in the same place.
+  // PubMed's field for the article number may hold the publisher's id instead, so keep only what looks like a number.
   const articleNumber =
     /^[A-Za-z]{0,6}\.?\d{1,10}$/.test(fields.articleNumber ?? '') || !fields.pmid ? fields.articleNumber : undefined;
   return {

@@ -116,7 +116,7 @@ function completed(csl: CslLike, type: string, tags: Tags): CslLike {
       .map((tag) => tags.get(tag))
       .find(Boolean)
       ?.flatMap(splitNames) ?? [];
-  // Of a book, EndNote and Zotero have the editors of its series in A2.
+  // For a book, EndNote and Zotero write its editors in A3; A2 has the editors of its series.
   const ofBook = type === 'EDBOOK' ? ['AU', 'A1', 'A3'] : /^E?BOOK$/.test(type) ? ['A3'] : [];
   const year = yearTags.map((tag) => yearIn(tags.get(tag)?.find((value) => yearIn(value) !== null) ?? null));
   return {
@@ -166,7 +166,7 @@ function notesIn(tags: Tags): string | null {
   return own.length === 0 ? null : own.join(' ');
 }
 
-/** One tag has the numbers of books, journals and reports. */
+/** Tells whether the tag SN holds an ISSN, a report's number or an ISBN. */
 function serial(number: string | undefined, type: string): CslLike {
   if (number === undefined) return {};
   const isOfReport = type === 'RPRT' && !/^(?:97[89]-?)?(?:\d-?){9}[\dX]\b/.test(number);

@@ -13,7 +13,7 @@ import { ReferenceReader } from '../citation/reference-reader.ts';
 import { type BibliographicEntry, bibliographicItems, shortened, titleOfName } from '../entry/bibliographic-item.ts';
 import { checkBibliographyText } from '../entry/decode-text.ts';
 import { entryKind } from '../entry/entry-kind.ts';
-import type { CitationReading, ReadItem, ReadListResult, SectionHeading } from '../entry/read-item.ts';
+import type { CitationReading, ReadItem, ReadListResult } from '../entry/read-item.ts';
 import { lostIdentifiers } from '../entry/written-identifiers.ts';
 import { linkIdentifiers } from '../links/link-identifiers.ts';
 import { linkRole } from '../links/link-role.ts';
@@ -44,7 +44,6 @@ const mostLinesEach = 5;
 export function readPlainTextList(text: string, options: { readonly name: string }): ReadListResult {
   const source = checkBibliographyText(text, options.name);
   const lines = joinWrapped(source.split('\n'));
-  const sections: SectionHeading[] = [];
   const sectionOf: (readonly string[])[] = [];
   const entries: BibliographicEntry[] = [];
   const warnings: string[] = [];
@@ -52,10 +51,8 @@ export function readPlainTextList(text: string, options: { readonly name: string
   let section: readonly string[] = [];
   lines.forEach(({ line, text: written }, index) => {
     const heading = headingIn(written, lines[index + 1]?.text ?? '');
-    if (heading !== null) {
-      section = [heading];
-      sections.push({ path: section, line });
-    } else if (written.trim() !== '' && !underline.test(written)) {
+    if (heading !== null) section = [heading];
+    else if (written.trim() !== '' && !underline.test(written)) {
       if (written.length > longestLine) warnings.push(`${options.name}, line ${line}: longer than a reference; cut.`);
       entries.push(readTextLine(line, written, reader));
       sectionOf.push(section);
@@ -67,7 +64,6 @@ export function readPlainTextList(text: string, options: { readonly name: string
   return {
     title: titleOfName(options.name),
     items,
-    sections,
     skipped: [],
     warnings: [...lostIdentifiers(source, items), ...shortened(warnings)],
   };

@@ -83,7 +83,7 @@ export function zoteroEntry(
     prose: notes === '' ? null : notes,
     ...(notes === '' ? {} : { further: { annotation: notes } }),
   });
-  // Only the reader of a running Zotero writes this field: the items of an exported file may be somebody else's.
+  // `zoteroLink` is set only for items from the user's running Zotero: an exported file may be somebody else's library.
   const [zotero] = /^zotero:\/\/select\/(?:library|groups\/\d+)\/items\/\w+$/.exec(String(value.zoteroLink)) ?? [];
   const details = zotero && entry.details && { ...entry.details, notes: { zotero } };
   return details ? { ...entry, details } : entry;

@@ -72,7 +72,6 @@ export function bibliographyOf(
     searchCitation: async (text, limit) => index.byCitation(text, limit).map((number) => named[number]!.record),
     record: async (key) => byKey.get(key)?.record,
     references: async (key) => byKey.get(key)?.references ?? [],
-    close: async () => {},
   };
 }
 

@@ -19,9 +19,9 @@ export interface ApiRequest {
   readonly reserve?: number;
   /** A search, at a host that refuses searches first under load: its refusal pauses only other searches. */
   readonly isSearch?: boolean;
-  /** The run is whole without its answer: it gets one quick retry, and its refusal pauses only other optional requests. */
+  /** The ingest is complete without it. It gets one quick retry, and a refusal pauses only other optional requests. */
   readonly isOptional?: boolean;
-  /** It is worth a wait of up to a minute if the host asks for one, once in a run. Called before that wait. */
+  /** If set, the request waits up to a minute when the host asks for that, once in a run. Called before the wait. */
   readonly onWait?: (seconds: number) => void;
   /** The answer is not written to the cache. */
   readonly uncached?: boolean;

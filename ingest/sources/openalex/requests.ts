@@ -111,7 +111,7 @@ export function worksByTopic({ words, limit, onlyReviews, mostCited, onWait }: T
   }));
 }
 
-/** Operands are grouped, because the host's operators bind single words and have no precedence. */
+/** Writes the terms in OpenAlex's syntax. Operands get parentheses, because the host's operators bind single words and have no precedence. */
 function searchText(terms: SearchTerms): string {
   if ('operator' in terms) return `(${searchText(terms.left)}) ${terms.operator} (${searchText(terms.right)})`;
   return terms.isPhrase ? `"${searchWords(terms.words)}"` : searchWords(terms.words);

@@ -99,8 +99,6 @@ function mapMany(values: readonly unknown[], context: MappingContext): Mapped<Ma
 export interface ReferencePage extends Mapped<SourceReference> {
   /** Offset of the next page; null on the last. */
   readonly next: number | null;
-  /** The publisher does not let the list be shown. */
-  readonly isElided: boolean;
 }
 
 /** @param after how many references stand on the pages before */
@@ -117,7 +115,7 @@ export function mapReferencePage(
     const reference = mapReference(entry?.citedPaper, recordKey, after + at + 1, context, drops);
     return reference === null ? [] : [{ ...reference, ...influenceIn(entry!) }];
   });
-  return { items, drops, next: typeof next === 'number' ? next : null, isElided: data === null };
+  return { items, drops, next: typeof next === 'number' ? next : null };
 }
 
 /** Without a sentence from the paper's text the flag says nothing: the text was not read. */

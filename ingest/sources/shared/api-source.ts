@@ -101,8 +101,6 @@ export abstract class ApiSource implements MetadataSource {
     return this.client.counts;
   }
 
-  async close(): Promise<void> {}
-
   /** The requests that look these keys up, none of which was asked for before. */
   protected requestsFor(keys: readonly LookUpKey[], method = this.lookUpMethod): ApiRequest[] {
     return method === undefined ? [] : lookUpRequests(keys, method).map(({ request }) => request);

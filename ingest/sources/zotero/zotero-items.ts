@@ -15,7 +15,7 @@ export interface Zotero {
 
 const copy = z.object({ server: z.string(), items: z.array(zoteroItem) });
 
-/** Sorted by key. The API lists no deletions, so an item counts only while Zotero lists its key. */
+/** Returns the items sorted by key. The API reports no deletions, so a cached item is dropped once Zotero no longer lists its key. */
 export async function presentItems({ api, home, refresh }: Zotero, library: string): Promise<ZoteroItem[]> {
   const { server, versions } = await api.versions(library);
   const file = join(home, 'cache', 'zotero', `${library.replace('/', '-')}.json`);

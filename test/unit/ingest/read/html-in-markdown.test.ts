@@ -34,12 +34,8 @@ const list = `<h1 align="center">Awesome Gossip</h1>
 `;
 
 it('lists and tables of papers in HTML are entries on their lines, and tables of other things are not', () => {
-  const { title, items, sections } = readMarkdownList(list, { name: 'README.md' });
+  const { title, items } = readMarkdownList(list, { name: 'README.md' });
   expect(title).toBe('Awesome Gossip');
-  expect(sections.map(({ path, line }) => [...path, line])).toEqual([
-    ['Papers', 5],
-    ['Thanks', 26],
-  ]);
   expect(items.map(({ line, section, mentions: [paper] }) => [line, section[0], paper?.title, paper?.year])).toEqual([
     [8, 'Papers', 'Gossip in Trees', 2014],
     [10, 'Papers', 'Gossip in Rings', null],

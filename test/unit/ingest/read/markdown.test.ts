@@ -227,13 +227,8 @@ describe('where an entry stands', () => {
   });
 
   it('sections are the headings above without the title, in both styles of headings', () => {
-    expect(forms.sections).toEqual([
-      { path: ['Contents'], line: 3 },
-      { path: ['Titles'], line: 11 },
-      { path: ['Several'], line: 43 },
-      { path: ['More'], line: 48 },
-      { path: ['More', 'Inside an item'], line: 59 },
-    ]);
+    const sections = new Set(forms.items.map(({ section }) => section.join(' > ')));
+    expect([...sections]).toEqual(['Titles', 'Several', 'More', 'More > Inside an item']);
     expect(entry('Below a heading').section).toEqual(['More', 'Inside an item']);
     expect(entry('Paxos').section).toEqual(['Titles']);
   });

@@ -38,14 +38,13 @@ describe('a line of plain text', () => {
   });
 
   it('keeps its text, its line and its heading', () => {
-    const { items, sections } = read(
+    const { items } = read(
       '# Consensus\n\nPaxos Made Simple\nStorage:\n* Dynamo: Amazon’s Highly Available Key-value Store\n',
     );
     expect(items.map(({ line, section, text }) => [line, section, text])).toEqual([
       [3, ['Consensus'], 'Paxos Made Simple'],
       [5, ['Storage'], 'Dynamo: Amazon’s Highly Available Key-value Store'],
     ]);
-    expect(sections.map(({ path }) => path[0])).toEqual(['Consensus', 'Storage']);
   });
 
   it('goes on below when the file is a numbered list of references', () => {

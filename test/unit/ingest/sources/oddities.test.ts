@@ -226,7 +226,7 @@ describe('Semantic Scholar', () => {
   });
 
   it('a list that the publisher does not let be shown is unknown, not empty', () => {
-    expect(mapReferencePage({ data: null }, 's2:a', 0, context)).toMatchObject({ isElided: true, items: [] });
+    expect(mapReferencePage({ data: null }, 's2:a', 0, context)).toMatchObject({ items: [] });
     const [item] = mapBatch([{ paperId: 'a', title: 'T', references: null, referenceCount: 9 }], context).items;
     expect(item!.record.referencesStatus).toBe('unknown');
   });

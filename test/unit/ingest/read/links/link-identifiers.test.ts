@@ -39,38 +39,26 @@ const rows: readonly (readonly [link: string, identifiers: object, hints?: objec
   ['https://huggingface.co/papers/1706.03762', { arxiv: '1706.03762' }],
   ['https://arxiv.org/list/cs.DC/recent', {}],
   // IEEE
-  ['https://ieeexplore.ieee.org/document/9104936', {}, { ieeeNumber: '9104936' }],
-  ['https://ieeexplore.ieee.org/abstract/document/7840988/', {}, { ieeeNumber: '7840988' }],
-  ['https://ieeexplore.ieee.org/xpl/articleDetails.jsp?arnumber=839388', {}, { ieeeNumber: '839388' }],
-  ['https://ieeexplore.ieee.org/stamp/stamp.jsp?tp=&arnumber=00839388', {}, { ieeeNumber: '839388' }],
-  ['https://ieeexplore.ieee.org/ielx5/9/123/00839388.pdf', {}, { ieeeNumber: '839388' }],
+  ['https://ieeexplore.ieee.org/document/9104936', {}, {}],
+  ['https://ieeexplore.ieee.org/abstract/document/7840988/', {}, {}],
+  ['https://ieeexplore.ieee.org/xpl/articleDetails.jsp?arnumber=839388', {}, {}],
+  ['https://ieeexplore.ieee.org/stamp/stamp.jsp?tp=&arnumber=00839388', {}, {}],
+  ['https://ieeexplore.ieee.org/ielx5/9/123/00839388.pdf', {}, {}],
   // USENIX
   [
     'https://www.usenix.org/conference/nsdi12/technical-sessions/presentation/zaharia',
     {},
-    { venue: 'NSDI', year: 2012, surname: 'zaharia' },
+    { venue: 'NSDI', year: 2012 },
   ],
-  [
-    'https://www.usenix.org/conference/osdi-06/presentation/burrows',
-    {},
-    { venue: 'OSDI', year: 2006, surname: 'burrows' },
-  ],
+  ['https://www.usenix.org/conference/osdi-06/presentation/burrows', {}, { venue: 'OSDI', year: 2006 }],
   [
     'https://www.usenix.org/system/files/conference/osdi14/osdi14-paper-muralidhar.pdf',
     {},
-    { venue: 'OSDI', year: 2014, surname: 'muralidhar' },
+    { venue: 'OSDI', year: 2014 },
   ],
-  ['https://www.usenix.org/system/files/osdi20-agarwal.pdf', {}, { venue: 'OSDI', year: 2020, surname: 'agarwal' }],
-  [
-    'https://www.usenix.org/legacy/event/atc10/tech/full_papers/Hunt.pdf',
-    {},
-    { venue: 'USENIX ATC', year: 2010, surname: 'hunt' },
-  ],
-  [
-    'http://static.usenix.org/event/lisa07/tech/full_papers/hamilton/hamilton_html/',
-    {},
-    { venue: 'LISA', year: 2007, surname: 'hamilton' },
-  ],
+  ['https://www.usenix.org/system/files/osdi20-agarwal.pdf', {}, { venue: 'OSDI', year: 2020 }],
+  ['https://www.usenix.org/legacy/event/atc10/tech/full_papers/Hunt.pdf', {}, { venue: 'USENIX ATC', year: 2010 }],
+  ['http://static.usenix.org/event/lisa07/tech/full_papers/hamilton/hamilton_html/', {}, { venue: 'LISA', year: 2007 }],
   // publishers with the DOI in the path
   ['https://link.springer.com/article/10.1007/s41019-017-0039-z', { doi: '10.1007/s41019-017-0039-z' }],
   ['https://link.springer.com/content/pdf/10.1007/3-540-48169-9_6.pdf', { doi: '10.1007/3-540-48169-9_6' }],
@@ -96,7 +84,7 @@ const rows: readonly (readonly [link: string, identifiers: object, hints?: objec
   ],
   ['https://example.org/files/10.2010/report/final.pdf', {}, { doiCandidate: '10.2010/report/final' }],
   ['https://www.biorxiv.org/content/10.1101/2020.01.30.927871v2.full.pdf', { doi: '10.1101/2020.01.30.927871' }],
-  ['https://www.sciencedirect.com/science/article/abs/pii/S0022000085710021', {}, { pii: 'S0022000085710021' }],
+  ['https://www.sciencedirect.com/science/article/abs/pii/S0022000085710021', {}, {}],
   // catalogues
   [
     'https://www.semanticscholar.org/paper/Some-Title/204e3073870fae3d05bcbc2f6a8e263d9b72e776',
@@ -124,30 +112,26 @@ const rows: readonly (readonly [link: string, identifiers: object, hints?: objec
   ['https://pubmed.ncbi.nlm.nih.gov/16873662/', { pmid: '16873662' }],
   ['https://www.ncbi.nlm.nih.gov/pubmed/16873662', { pmid: '16873662' }],
   ['https://www.ncbi.nlm.nih.gov/pmc/articles/PMC3531190/', { pmcid: 'PMC3531190' }],
-  // no identifier: venue, year, author
-  ['http://www.vldb.org/pvldb/vol12/p169-ding.pdf', {}, { venue: 'PVLDB', year: 2019, surname: 'ding' }],
+  // no identifier: venue and year
+  ['http://www.vldb.org/pvldb/vol12/p169-ding.pdf', {}, { venue: 'PVLDB', year: 2019 }],
   [
     'https://proceedings.neurips.cc/paper/2017/hash/3f5ee243547dee91fbd053c1c4a845aa-Abstract.html',
     {},
     { venue: 'NeurIPS', year: 2017 },
   ],
-  [
-    'http://papers.nips.cc/paper/5850-training-very-deep-networks.pdf',
-    {},
-    { venue: 'NeurIPS', title: 'training very deep networks' },
-  ],
-  ['http://proceedings.mlr.press/v108/carriere20a.html', {}, { venue: 'PMLR', surname: 'carriere', year: 2020 }],
+  ['http://papers.nips.cc/paper/5850-training-very-deep-networks.pdf', {}, { venue: 'NeurIPS' }],
+  ['http://proceedings.mlr.press/v108/carriere20a.html', {}, { venue: 'PMLR', year: 2020 }],
   ['http://www.cidrdb.org/cidr2005/papers/P12.pdf', {}, { venue: 'CIDR', year: 2005 }],
   // no identifier at all
   ['http://citeseerx.ist.psu.edu/viewdoc/download?doi=10.1.1.161.6751&rep=rep1&type=pdf', {}, {}],
-  ['https://www.microsoft.com/en-us/research/publication/fast-paxos-made-easy/', {}, { title: 'fast paxos made easy' }],
+  ['https://www.microsoft.com/en-us/research/publication/fast-paxos-made-easy/', {}, {}],
   [
     'http://static.googleusercontent.com/media/research.google.com/en//archive/chubby-osdi06.pdf',
     {},
     { venue: 'OSDI', year: 2006 },
   ],
   ['https://groups.csail.mit.edu/tds/papers/Lynch/jacm85.pdf', {}, { venue: 'Journal of the ACM', year: 1985 }],
-  ['end-to-end-arguments-in-system-design.pdf', {}, { title: 'end to end arguments in system design' }],
+  ['end-to-end-arguments-in-system-design.pdf', {}, {}],
   ['papers/gfs.pdf', {}, {}],
   // archives
   ['https://web.archive.org/web/20150101000000/http://arxiv.org/abs/1408.5962', { arxiv: '1408.5962' }],
