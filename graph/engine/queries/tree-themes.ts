@@ -71,25 +71,24 @@ async function findThemes(
 ): Promise<NamedPapers[]> {
   const { graph } = loaded;
   const all = [...worth.keys()].slice(0, maxThemedPapers);
-  const texts = areCurated(facts, all) ? null : await groupTexts(store, graph, all);
-  const names =
-    texts === null
-      ? topicFits(facts, all)
-      : phraseFits(graph, facts.texts, [all], candidatePhrases([texts], candidates));
+  const isCurated = areCurated(facts, all);
+  const names = isCurated
+    ? topicFits(facts, all)
+    : phraseFits(graph, facts.texts, [all], candidatePhrases([await groupTexts(store, graph, all)], candidates));
   const chosen = chooseThemes(names, nearestPapers(citationVectors(graph, all), neighbours));
-  const themes = [...chosen].map(([{ spelling, members: fits }, places]) => {
+  const themes = [...chosen].map(([name, places]) => {
     const papers = places.map((at) => all[at]!);
     const members = new Set(papers);
     const within = (paper: number): number => citersOf(graph, paper).filter((citing) => members.has(citing)).length;
     const scores = new Map(
       papers.map((paper, at) => [
         paper,
-        worth.get(paper)! * Math.log2(2 + within(paper)) * (1 + fitBonus * fits[0]![places[at]!]!),
+        worth.get(paper)! * Math.log2(2 + within(paper)) * (1 + fitBonus * name.members[0]![places[at]!]!),
       ]),
     );
     const total = (value: (paper: number) => number): number => papers.reduce((sum, paper) => sum + value(paper), 0);
     return {
-      name: headingOf([texts === null ? spelling : withProperNames(spelling, texts)]),
+      name: headingOf([isCurated ? name.spelling : withProperNames(name)]),
       papers: papers.sort((a, b) => scores.get(b)! - scores.get(a)! || a - b),
       weight: total((paper) => worth.get(paper)!),
       isAside: total((paper) => relevance?.get(paper) ?? 1) < minRelevance * papers.length,

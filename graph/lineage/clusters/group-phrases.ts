@@ -88,13 +88,13 @@ export function isAlike(a: PhraseFit, b: PhraseFit): boolean {
 function fitsInTexts(groups: readonly (readonly PaperText[])[], candidates: readonly CandidatePhrase[]): PhraseFit[] {
   return candidates.map((phrase) => ({
     ...phrase,
-    members: groups.map((all, group) => all.map((text) => (phrase.texts.get(group)?.has(text) ? 1 : 0))),
+    members: groups.map((all, group) => Float32Array.from(all, (text) => (phrase.texts.get(group)?.has(text) ? 1 : 0))),
     inField: 0,
     quality: phrase.stems.length > 1 ? 1 : singleWord,
   }));
 }
 
-const sum = (values: ArrayLike<number>): number => Array.from(values).reduce((total, value) => total + value, 0);
+const sum = (values: Iterable<number>): number => [...values].reduce((total, value) => total + value, 0);
 
 /** An acronym and its long form have the same score; the long form comes first. */
 function byScore(a: Offer, b: Offer): number {

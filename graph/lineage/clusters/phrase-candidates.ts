@@ -1,10 +1,11 @@
 /** Proposes names for groups of papers: the noun phrases that their titles and keywords have most often. */
-import { groupBy } from '../../model/group-by.ts';
+import { addTo, groupBy, tally } from '../../model/group-by.ts';
 import { isName, type Phrase, phrasesOf } from './text-phrases.ts';
 
 export interface PaperText {
   readonly title: string;
   readonly keywords?: readonly string[];
+  readonly abstract?: string | null;
 }
 
 export interface CandidatePhrase {
@@ -32,12 +33,15 @@ const whole = { minLast: 0.4, maxAfterOneWord: 0.7 } as const;
 /** @param perGroup how many of its most frequent phrases each group proposes */
 export function candidatePhrases(groups: readonly (readonly PaperText[])[], perGroup = 25): CandidatePhrase[] {
   const minTexts = groups.flat().length < fewTexts ? 1 : 2;
-  const uses = groups.flatMap((texts, group) =>
-    texts.flatMap((text) =>
-      [text.title, ...(text.keywords ?? [])].flatMap(phrasesOf).map((phrase): Use => ({ phrase, group, text })),
-    ),
-  );
-  const phrases = [...groupBy(uses, ({ phrase }) => phrase.key)]
+  const uses = new Map<string, Use[]>();
+  groups.forEach((texts, group) => {
+    for (const text of texts) {
+      for (const part of [text.title, ...(text.keywords ?? [])]) {
+        for (const phrase of phrasesOf(part)) addTo(uses, phrase.key, { phrase, group, text });
+      }
+    }
+  });
+  const phrases = [...uses]
     .filter(([, own]) => own.length >= minTexts && isWhole(own))
     .map(([key, own]) => ({
       spelling: usualSpelling(own),
@@ -57,12 +61,10 @@ export function candidatePhrases(groups: readonly (readonly PaperText[])[], perG
 }
 
 function isWhole(uses: readonly Use[]): boolean {
-  const afterWord = groupBy(uses, ({ phrase }) => phrase.before);
+  if (uses.filter(({ phrase }) => phrase.isLast).length < whole.minLast * uses.length) return false;
+  const afterWord = tally(uses.map(({ phrase }) => phrase.before));
   afterWord.delete(undefined);
-  return (
-    uses.filter(({ phrase }) => phrase.isLast).length >= whole.minLast * uses.length &&
-    [...afterWord.values()].every(({ length }) => length < whole.maxAfterOneWord * uses.length)
-  );
+  return Math.max(...afterWord.values()) < whole.maxAfterOneWord * uses.length;
 }
 
 function shareAlone(uses: readonly Use[]): number {

@@ -1,7 +1,7 @@
 /** Measures how well phrases fit some papers, by their titles, keywords and abstracts and by those of the papers that cite them. */
 
 import { fold } from '../../model/folding.ts';
-import { groupBy } from '../../model/group-by.ts';
+import { addTo, groupBy } from '../../model/group-by.ts';
 import { memoize } from '../../model/memoize.ts';
 import { stem, topicWords } from '../../model/words.ts';
 import { type CitationGraph, citersOf, isStub } from '../arrays/citation-graph.ts';
@@ -16,7 +16,7 @@ export interface PhraseFit extends Pick<CandidatePhrase, 'spelling' | 'texts'> {
   /** Of the phrase, with its acronyms spelled out where they are known. */
   readonly stems: readonly string[];
   /** How well the phrase fits each paper, from 0 to 1, by group and member. */
-  readonly members: readonly ArrayLike<number>[];
+  readonly members: readonly Float32Array[];
   /** The mean fit of all papers of the field. */
   readonly inField: number;
   /** 1 for a phrase that names a subject; less for a single word, a chance sequence of words, or a term of the whole field. */
@@ -40,7 +40,7 @@ const minOfLonger = 0.65;
 
 interface Occurrences {
   /** For each wanted paper, the fit of the phrases that it has. */
-  readonly ofPaper: ReadonlyMap<number, ReadonlyMap<number, number>>;
+  readonly ofPaper: ReadonlyMap<number, readonly { phrase: number; fit: number }[]>;
   /** For each phrase, over the whole field. */
   readonly totals: readonly { fit: number; papers: number; titles: number }[];
 }
@@ -70,9 +70,9 @@ export function phraseFits(
       // One citer more than there are, so that a single one does not decide.
       const share = citersCount[isStub(graph, paper) ? 'stub' : 'record'] / (citers.get(paper)!.length + 1);
       for (const citing of citers.get(paper)!) {
-        for (const [phrase, fit] of ofPaper.get(citing) ?? []) fits[phrase]![group]![at]! += share * fit;
+        for (const { phrase, fit } of ofPaper.get(citing) ?? []) fits[phrase]![group]![at]! += share * fit;
       }
-      for (const [phrase, fit] of ofPaper.get(paper) ?? []) {
+      for (const { phrase, fit } of ofPaper.get(paper) ?? []) {
         fits[phrase]![group]![at] = fit + (1 - fit) * fits[phrase]![group]![at]!;
       }
     });
@@ -116,28 +116,33 @@ function findPhrases(
     [...forms].map((form) => ({ phrase, words: topicWords(form).map(termOf) })),
   );
   const startingWith = groupBy(sought, ({ words }) => words[0] ?? -1);
-  const ofPaper = new Map<number, Map<number, number>>();
+  const ofPaper = new Map<number, { phrase: number; fit: number }[]>();
   const totals = phrases.map(() => ({ fit: 0, papers: 0, titles: 0 }));
   const lastPaper = new Int32Array(phrases.length).fill(-1);
+  const note = (phrase: number, paper: number, at: number): void => {
+    const isHead = at < offsets[paper]! + headLengths[paper]!;
+    const fit = !isHead
+      ? fitBy.abstract
+      : targets.subarray(offsets[paper]!, at).includes(0)
+        ? fitBy.keyword
+        : fitBy.title;
+    const total = totals[phrase]!;
+    lastPaper[phrase] = paper;
+    total.papers++;
+    if (fit === fitBy.title) total.titles++;
+    if (!isStub(graph, paper)) total.fit += fit;
+    if (wanted.has(paper)) addTo(ofPaper, paper, { phrase, fit });
+  };
   let paper = 0;
-  for (const at of positionsOf(targets, startingWith.keys())) {
+  positionsOf(targets, startingWith.keys()).forEach((at) => {
     while (offsets[paper + 1]! <= at) paper++;
-    const headEnd = offsets[paper]! + headLengths[paper]!;
     for (const { phrase, words } of startingWith.get(targets[at]!) ?? []) {
-      // The first occurrence in a paper is the best.
-      if (lastPaper[phrase] === paper) continue;
       let same = 1;
       while (same < words.length && targets[at + same] === words[same]) same++;
-      if (same < words.length || at + same > offsets[paper + 1]!) continue;
-      const total = totals[phrase]!;
-      lastPaper[phrase] = paper;
-      const place =
-        at >= headEnd ? 'abstract' : targets.subarray(offsets[paper]!, at).includes(0) ? 'keyword' : 'title';
-      total.papers++;
-      if (place === 'title') total.titles++;
-      if (!isStub(graph, paper)) total.fit += fitBy[place];
-      if (wanted.has(paper)) ofPaper.set(paper, (ofPaper.get(paper) ?? new Map()).set(phrase, fitBy[place]));
+      // The first occurrence in a paper is the best.
+      if (same === words.length && at + same <= offsets[paper + 1]! && lastPaper[phrase] !== paper)
+        note(phrase, paper, at);
     }
-  }
+  });
   return { ofPaper, totals };
 }

@@ -6,7 +6,7 @@
  * there are as few of them as sections.
  */
 
-import { type CitationGraph, citersOf, referencesOf } from '../arrays/citation-graph.ts';
+import { type CitationGraph, citersOf, referenceCount, referencesOf, timesCited } from '../arrays/citation-graph.ts';
 import { namesOfPaper } from '../facts/name-index.ts';
 import type { PaperFacts } from '../facts/paper-facts.ts';
 import { type Clustering, leidenOnNetwork } from './leiden.ts';
@@ -71,7 +71,7 @@ export function citationVectors(graph: CitationGraph, papers: readonly number[])
       for (const citing of citersOf(graph, papers[at]!)) tell(citing, 1);
       tell(papers[at]!, 1);
     },
-    discount: (citing) => 1 / Math.sqrt(1 + referencesOf(graph, citing).length / 20),
+    discount: (citing) => 1 / Math.sqrt(1 + referenceCount(graph, citing) / 20),
   });
   vectors.add(shares.references, {
     features: graph.paperCount,
@@ -79,7 +79,7 @@ export function citationVectors(graph: CitationGraph, papers: readonly number[])
       for (const cited of referencesOf(graph, papers[at]!)) tell(cited, 1);
       tell(papers[at]!, 1);
     },
-    discount: (cited) => 1 / Math.sqrt(1 + citersOf(graph, cited).length / 50),
+    discount: (cited) => 1 / Math.sqrt(1 + timesCited(graph, cited) / 50),
   });
   return vectors;
 }

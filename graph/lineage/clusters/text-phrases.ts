@@ -9,8 +9,15 @@ export interface Phrase {
   readonly key: string;
   /** It ends a noun phrase. */
   readonly isLast: boolean;
-  /** The content word that precedes it. */
+  /** The key of the content word that precedes it. */
   readonly before: string | undefined;
+}
+
+/** A word, or a mark of punctuation. */
+interface Word extends Pick<Phrase, 'spelling' | 'key'> {
+  readonly isContent: boolean;
+  /** No noun phrase ends before it. */
+  readonly continues: boolean;
 }
 
 const maxWords = 4;
@@ -36,54 +43,54 @@ const joiningWords = new Set(
 
 /** URLs, also spaced as references print them, and the s of a genitive. */
 const notWords =
-  /(?:\bhttps?\s*:\s*\/\s*\/|\bwww\.)\s*\S*|\S+\.(?:com|edu|html?|io|net|org)(?![\p{L}\p{N}])\S*|['’]s(?!\p{L})/giu;
+  /(?:\bhttps?\s*:\s*\/\s*\/|\bwww\.)\s*\S*|(?<!\S)\S+\.(?:com|edu|html?|io|net|org)(?![\p{L}\p{N}])\S*|['’]s(?!\p{L})/giu;
 
 /** Lists runs of one to four words. None crosses punctuation, a URL, or a stop word other than "of". */
-export function phrasesOf(text: string): Phrase[] {
-  const plain = lowerExceptAcronyms(text.replace(/[‐‑–]|(?<=\p{L})--(?=\p{L})/gu, '-')).replace(notWords, (piece) =>
-    /^['’]/.test(piece) ? '' : ',',
-  );
-  return plain.split(/[^\p{L}\p{M}\p{N}\s'’-]+|\s-\s/u).flatMap((clause) => {
-    const words = clause.split(/[\s'’]+/).filter((word) => /\p{L}/u.test(word) || /^\d+$/.test(word));
-    const isContent = words.map((word) => isContentWord(word));
-    const endsPhrase = words.map((_, at) => !isContent[at + 1] && !continues(words[at + 1]?.toLowerCase() ?? ''));
-    const phrases: Phrase[] = [];
-    for (let from = 0; from < words.length; from++) {
-      const before = isContent[from - 1] ? words[from - 1]!.toLowerCase() : undefined;
-      let [spelling, key] = ['', ''];
-      for (let to = from; isContent[from] && to < Math.min(from + maxWords, words.length); to++) {
-        const [word, space] = [words[to]!, to === from ? '' : ' '];
-        if (!isContent[to] && word !== 'of') break;
-        spelling += space + word;
-        if (word === 'of') continue;
-        key += space + stemsOf(word);
-        phrases.push({ spelling, key, isLast: endsPhrase[to]!, before });
-      }
-    }
-    return phrases;
-  });
+export const phrasesOf = memoize((text): readonly Phrase[] => {
+  const isInCapitals = !/\p{Ll}/u.test(text) && text.length > 6;
+  const plain = (isInCapitals ? text.toLowerCase() : text)
+    .replace(/[‐‑–]|(?<=\p{L})--(?=\p{L})/gu, '-')
+    .replace(notWords, (piece) => (/^['’]/.test(piece) ? '' : ','));
+  const words = Array.from(plain.match(/[\p{L}\p{M}\p{N}-]+|[^\s'’]/gu) ?? [], wordOf);
+  const phrases: Phrase[] = [];
+  for (let from = 0; from < words.length; from++) if (words[from]!.isContent) addPhrases(phrases, words, from);
+  return phrases;
+}, 4000);
+
+function addPhrases(phrases: Phrase[], words: readonly Word[], from: number): void {
+  const before = from > 0 && words[from - 1]!.isContent ? words[from - 1]!.key : undefined;
+  let spelling = '';
+  let key = '';
+  for (let to = from; to < Math.min(from + maxWords, words.length); to++) {
+    const word = words[to]!;
+    const space = to === from ? '' : ' ';
+    if (!word.isContent && word.spelling !== 'of') break;
+    spelling += space + word.spelling;
+    if (!word.isContent) continue;
+    key += space + word.key;
+    phrases.push({ spelling, key, isLast: to + 1 === words.length || !words[to + 1]!.continues, before });
+  }
 }
 
-const stemsOf = memoize((word) => topicWords(word).map(stem).join(' '));
+const wordOf = memoize((written): Word => {
+  const spelling = written.replace(/[\p{L}\p{N}]+/gu, (part) =>
+    /.[\p{Lu}\d]/u.test(part) ? part : part.toLowerCase(),
+  );
+  const lower = spelling.toLowerCase();
+  const isContent = isContentWord(spelling);
+  // An article follows a verb, and a word such as "review" an adjective. "Substance use" is one term.
+  const continues = isContent || /^(?:an?|the|use)$/.test(lower) || (isStopWord(lower) && !grammarWords.has(lower));
+  return { spelling, key: topicWords(spelling).map(stem).join(' '), isContent, continues };
+});
 
 export function isName(phrase: string): boolean {
   return !noNoun.test(phrase) && !topicWords(phrase).every((word) => vagueWords.has(singular(word)));
 }
 
-function lowerExceptAcronyms(text: string): string {
-  if (!/\p{Ll}/u.test(text) && text.length > 6) return text.toLowerCase();
-  return text.replace(/[\p{L}\p{N}]+/gu, (word) => (/.[\p{Lu}\d]/u.test(word) ? word : word.toLowerCase()));
-}
-
-/** An article follows a verb, and a word such as "review" an adjective. */
-function continues(next: string): boolean {
-  return /^(?:an?|the)$/.test(next) || (isStopWord(next) && !grammarWords.has(next));
-}
-
 const isStopWord = (word: string): boolean => stopWords.has(word) || stopWords.has(singular(word));
 
-const isContentWord = memoize((word): boolean => {
+function isContentWord(word: string): boolean {
   if (vagueWords.has(singular(word))) return true;
   if (/^(?:\p{Lu}{2}|\dD)$/u.test(word)) return !/^I[IV]$/.test(word) && !stopWords.has(word.toLowerCase());
   return word.length > 2 && !isStopWord(word.toLowerCase()) && !joiningWords.has(word) && !/^\d|-$/.test(word);
-});
+}

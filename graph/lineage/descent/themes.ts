@@ -4,6 +4,7 @@
  * `npm run bench:themes` measures a change.
  */
 import { debuglog } from 'node:util';
+import { groupBy } from '../../model/group-by.ts';
 import { isAlike, minLift } from '../clusters/group-phrases.ts';
 import type { Neighbour } from '../clusters/paper-vectors.ts';
 import type { PhraseFit } from '../clusters/phrase-fits.ts';
@@ -27,8 +28,10 @@ interface Candidate {
   readonly name: PhraseFit;
   /** How much better than by chance the name fits the neighbours of its papers, as a share of how well it fits those. */
   readonly cohesion: number;
-  /** By the place of each paper that it covers: what the name says of it. */
-  readonly values: ReadonlyMap<number, number>;
+  /** The places of the papers that it covers. */
+  readonly covered: readonly number[];
+  /** By place: how much the name says of a paper. */
+  readonly values: readonly number[];
 }
 
 /**
@@ -42,8 +45,8 @@ export function chooseThemes(names: readonly PhraseFit[], neighbours: Neighbours
   const owners = neighbours.map((): Candidate | undefined => undefined);
   const gainOf = (candidate: Candidate) => {
     const offer = { candidate, papers: [] as number[], gain: 0 };
-    for (const [at, value] of candidate.values) {
-      const gain = value - (owners[at]?.values.get(at) ?? 0);
+    for (const at of candidate.covered) {
+      const gain = candidate.values[at]! - (owners[at]?.values[at] ?? 0);
       if (gain <= 0) continue;
       offer.papers.push(at);
       offer.gain += gain;
@@ -66,34 +69,31 @@ export function chooseThemes(names: readonly PhraseFit[], neighbours: Neighbours
     open = offers.map((offer) => offer.candidate).filter(({ name }) => !isAlike(name, candidate.name));
   }
   const kept = chosen.filter((theme) => owners.filter((owner) => owner === theme).length >= minPapers);
-  const themes = new Map(kept.map(({ name }): [PhraseFit, number[]] => [name, []]));
-  neighbours.forEach((own, at) => {
-    const theme =
-      kept.find((each) => each === owners[at]) ??
-      kept.find((each) => meanAround(own, (other) => Number(owners[other] === each)) >= minNeighbours);
-    if (theme !== undefined) themes.get(theme.name)!.push(at);
-  });
-  return themes;
+  const cores = kept.map((theme) => Float32Array.from(owners, (owner) => Number(owner === theme)));
+  const themeOf = (at: number): Candidate | undefined =>
+    kept.find((theme) => theme === owners[at]) ??
+    kept[cores.findIndex((core) => meanAround(neighbours[at]!, core) >= minNeighbours)];
+  const places = groupBy(owners.keys(), themeOf);
+  return new Map(kept.map((theme) => [theme.name, places.get(theme)!]));
 }
 
 function candidateOf(name: PhraseFit, neighbours: Neighbours): Candidate {
   const fits = name.members[0]!;
-  const around = neighbours.map((own) => meanAround(own, (other) => fits[other]!));
-  const sumOf = (value: (at: number) => number): number => around.reduce((sum, _, at) => sum + value(at), 0);
-  const chance = Math.max(name.inField, sumOf((at) => fits[at]!) / around.length);
-  const cohesion = sumOf((at) => fits[at]! * (around[at]! - minLift * chance)) / sumOf((at) => fits[at]! ** 2);
-  const values = new Map<number, number>();
-  around.forEach((near, at) => {
-    if (fits[at]! + near >= minFit) values.set(at, name.quality * cohesion * (fits[at]! + near));
-  });
-  return { name, cohesion, values };
+  const around = neighbours.map((own) => meanAround(own, fits));
+  const chance = Math.max(name.inField, fits.reduce((sum, fit) => sum + fit) / fits.length);
+  const cohesion =
+    fits.reduce((sum, fit, at) => sum + fit * (around[at]! - minLift * chance), 0) /
+    fits.reduce((sum, fit) => sum + fit * fit, 0);
+  const covered = around.map((_, at) => at).filter((at) => fits[at]! + around[at]! >= minFit);
+  return { name, cohesion, covered, values: around.map((near, at) => name.quality * cohesion * (fits[at]! + near)) };
 }
 
 /** The mean of a value over a paper's neighbours, weighted by their similarity. */
-function meanAround(neighbours: readonly Neighbour[], value: (paper: number) => number): number {
-  let [sum, weights] = [0, 0];
+function meanAround(neighbours: readonly Neighbour[], values: Float32Array): number {
+  let sum = 0;
+  let weights = 0;
   for (const { paper, weight } of neighbours) {
-    sum += weight * value(paper);
+    sum += weight * values[paper]!;
     weights += weight;
   }
   return sum && sum / weights;

@@ -43,7 +43,7 @@ export async function groupNames(
   return recorded.map((members, group) => {
     const covering = coveringTopics(facts, members, shareInAll);
     const topics = (covering.length <= limit ? covering : []).map((topic) => writtenName(facts.topics, topic));
-    const own = phrases[group]!.chosen.map(({ spelling }) => withProperNames(spelling, texts[group]!));
+    const own = phrases[group]!.chosen.map(withProperNames);
     // A classifier's topics are often too wide, or homonyms, which it marks with brackets: "Black hole (networking)".
     const choices = areCurated(facts, members) ? [topics, own] : [own, topics.filter((term) => !term.includes('('))];
     const free = choices.map((each) => each.filter((term) => !taken.has(term.toLowerCase())));

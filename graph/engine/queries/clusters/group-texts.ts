@@ -1,16 +1,13 @@
 /** Reads the titles and keywords from which groups of papers are named. */
 import { type CitationGraph, citersOf, referencesOf } from '../../../lineage/arrays/citation-graph.ts';
 import type { PaperText } from '../../../lineage/clusters/phrase-candidates.ts';
+import type { PhraseFit } from '../../../lineage/clusters/phrase-fits.ts';
 import { keywordsIn } from '../../../model/further-fields.ts';
 import { groupBy } from '../../../model/group-by.ts';
 import type { StoredPaper } from '../../../model/paper.ts';
 import { capitalized } from '../../../model/phrasing.ts';
 import { isOrdinaryWord, isTitleCase } from '../../../names/proper-names.ts';
 import type { GraphStore } from '../../../store/graph-store.ts';
-
-export interface GroupText extends PaperText {
-  readonly abstract: string | null;
-}
 
 /** A group in which fewer than half of the papers have a title borrows those of this many papers that cite it. */
 const borrowed = 20;
@@ -22,8 +19,8 @@ export async function groupTexts(
   store: GraphStore,
   graph: CitationGraph,
   group: readonly number[],
-): Promise<GroupText[]> {
-  const read = async (papers: readonly number[]): Promise<GroupText[]> => {
+): Promise<PaperText[]> {
+  const read = async (papers: readonly number[]): Promise<PaperText[]> => {
     const stored = await store.papers(papers.map((paper) => graph.ids.at(paper)));
     return [...stored.values()].filter(hasTitle).map(toText);
   };
@@ -49,15 +46,16 @@ function hasTitle({ status, title, titleStatus }: StoredPaper): boolean {
   return titleStatus === undefined && (status === 'full' || !/\b(?:1[5-9]|20)\d\d\b|, \p{Lu}{2,}\b/u.test(title));
 }
 
-function toText({ title, abstract, print }: StoredPaper): GroupText {
+function toText({ title, abstract, print }: StoredPaper): PaperText {
   return { title, abstract, keywords: keywordsIn(print?.more?.keywords ?? '') };
 }
 
-/** Capitalizes the words of a phrase that are names: by how sentences of the texts write them, else by the dictionary. */
-export function withProperNames(phrase: string, texts: readonly GroupText[]): string {
+/** Capitalizes the words of a phrase that are names: by how sentences of its texts write them, else by the dictionary. */
+export function withProperNames({ spelling, texts: byGroup }: PhraseFit): string {
+  const texts = [...byGroup.values()].flatMap((own) => [...own]);
   const prose = texts.map(({ title, abstract }) => `${isTitleCase(title) ? '' : title}. ${abstract ?? ''}`).join('. ');
   const count = (word: string): number => countMidSentence(prose, word);
-  const named = phrase.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
+  const named = spelling.replace(/(?<![\p{L}\p{N}])\p{Ll}{3,}(?![\p{L}\p{N}])/gu, (word) => {
     const [upper, lower] = [count(capitalized(word)), count(word)];
     const isName = isOrdinaryWord(word) ? upper > 1 + 4 * lower : upper >= lower;
     return isName ? capitalized(word) : word;
