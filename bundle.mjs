@@ -22,8 +22,8 @@ const programs = [
   'server/read-papers',
 ];
 
-/** Every command loads these, and they have about a hundred files. Their licences go into `dist`. */
-const inlined = ['zod', 'commander'];
+/** Every command loads these packages, which have about a hundred files. Their licence files go into `dist`. */
+const inlined = { zod: 'LICENSE', commander: 'LICENSE', 'fastest-levenshtein': 'LICENSE.md' };
 
 export async function bundle() {
   const { dependencies, devDependencies } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'));
@@ -38,11 +38,13 @@ export async function bundle() {
     transform: { define: { STEMMA_BUILD: String(sourcesHash()) } },
     treeshake: { moduleSideEffects: false },
     external: Object.keys({ ...dependencies, ...devDependencies })
-      .filter((name) => !inlined.includes(name))
+      .filter((name) => !(name in inlined))
       .map((name) => new RegExp(`^${name}(/|$)`)),
     output: { dir: 'dist', chunkFileNames: 'cli/[name]-[hash].js', sourcemap: true, comments: false },
   });
-  for (const name of inlined) copyFileSync(`${root}node_modules/${name}/LICENSE`, `${root}dist/LICENSE-${name}.txt`);
+  for (const [name, file] of Object.entries(inlined)) {
+    copyFileSync(`${root}node_modules/${name}/${file}`, `${root}dist/LICENSE-${name}.txt`);
+  }
 }
 
 /** Cache files hold what the code in `graph` computed, and name the build that made them. */

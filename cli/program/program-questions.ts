@@ -65,7 +65,7 @@ function argumentFor(key: string, field: z.ZodType): Argument {
   return new Argument(whenAbsent(field) === null ? `<${name}>` : `[${name}]`, inLowerCase(field.description));
 }
 
-function optionFor(key: string, field: z.ZodType, usual = whenAbsent(field)?.value): Option {
+function optionFor(key: string, field: z.ZodType, usual = field.safeParse(undefined).data): Option {
   const flag = `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   const [types, description] = [typesOf(field), inLowerCase(field.description)];
   if (types.includes('boolean')) return new Option(flag, description);

@@ -1,5 +1,4 @@
 /** The themes of a family tree as answers show them: named, each with the paper to start with. */
-import { hash } from 'node:crypto';
 import type { Theme } from '../../answers/lineage.ts';
 import { citersOf, unknownYear } from '../../lineage/arrays/citation-graph.ts';
 import { nearestPapers } from '../../lineage/clusters/paper-vectors.ts';
@@ -53,7 +52,7 @@ export async function treeThemes(
   if (shown.size < minThemedPapers) return [];
   const { ids, years: yearOf } = loaded.graph;
   if (!kept.has(loaded)) kept.set(loaded, new VersionCache(treesKept));
-  const key = hash('sha256', JSON.stringify([[...tree.worth], [...(tree.relevance ?? [])]]));
+  const key = JSON.stringify([[...tree.worth], [...(tree.relevance ?? [])]]);
   const themes = await kept.get(loaded)!.get(loaded.version, key, () => findThemes(store, loaded, facts, tree));
   return themes.flatMap(({ name, papers }): Theme[] => {
     const own = papers.filter((paper) => shown.has(paper)).map((paper) => ids.at(paper));
