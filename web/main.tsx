@@ -1,6 +1,6 @@
 /** Starts the page: address bar, server and explorer are joined here and nowhere else. */
 import { render } from 'preact';
-import { createApi } from './api/client.ts';
+import { api } from './api/client.ts';
 import { besidePage } from './api/request.ts';
 import { App } from './app.tsx';
 import { createExplorer } from './state/explorer.ts';
@@ -22,7 +22,7 @@ import './panels/help/help.css';
 const visited = 'visited';
 history.replaceState(visited, '');
 const kinds = allViews.map(({ kind }) => kind);
-const explorer = createExplorer(createApi(), kinds, {
+const explorer = createExplorer(api, kinds, {
   read: () => `${location.pathname}${location.search}${location.hash}`,
   push: (address) => history.pushState(visited, '', besidePage(address)),
   replace: (address) => history.replaceState(visited, '', besidePage(address)),

@@ -5,7 +5,7 @@ import { shorten } from '../../graph/index.ts';
 import { byExport, type ListGroup } from '../../graph/model/export-files.ts';
 import { counted, someOf } from '../../graph/model/phrasing.ts';
 import { printNumber } from '../../graph/model/print-number.ts';
-import { foundInWords } from '../../graph/model/reading-list.ts';
+import { foundInWords, unmatchedReasons } from '../../graph/model/reading-list.ts';
 import { quoted } from '../../graph/model/topic.ts';
 import type { IngestReport } from '../../ingest/index.ts';
 import { describePdfs } from './pdf-text.ts';
@@ -109,18 +109,9 @@ function describeList(list: IngestReport['lists'][number]): string[] {
   return [...shown, ...more, `${found}, ${needsYou.length} to review${others}.`];
 }
 
-const reasons: Readonly<Record<string, string>> = {
-  'nothing-similar': 'no similar title was found',
-  'nothing-sure': 'only distantly similar titles are known',
-  'similar-title': 'a similar title is known; is it meant?',
-  'short-name': 'the name means several papers',
-  'no-title': 'the line gives no title',
-  'unknown-identifier': 'this identifier was not found',
-};
-
 /** A rule's letter, or what it comes to where that can be said in words. */
 export function describeRule(rule: string): string {
   const notAsked = /^not-asked: (.*)$/.exec(rule)?.[1];
   if (notAsked !== undefined) return `no title was read in this ${notAsked}`;
-  return reasons[rule] ?? `rule ${rule}`;
+  return unmatchedReasons[rule] ?? `rule ${rule}`;
 }

@@ -149,3 +149,13 @@ export function summarizeList(
 export function foundInWords({ matched, scholarly }: Pick<ListSummary, 'matched' | 'scholarly'>): string {
   return `${printNumber(matched)} of ${counted(scholarly, 'paper or book', 'papers and books')} found`;
 }
+
+/** Why a line was not matched, by the rule in its evidence. */
+export const unmatchedReasons: Readonly<Record<string, string>> = {
+  'nothing-similar': 'no similar title was found',
+  'nothing-sure': 'only distantly similar titles are known',
+  'similar-title': 'a similar title is known; is it meant?',
+  'short-name': 'the name means several papers',
+  'no-title': 'the line gives no title',
+  'unknown-identifier': 'this identifier was not found',
+};

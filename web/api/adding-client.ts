@@ -4,7 +4,7 @@ import { distinctBy } from '../../graph/model/arrays.ts';
 import type { newListBody, runningJob } from '../../server/schemas/jobs.ts';
 import type { decided, decisionBody, reviewPage } from '../../server/schemas/review.ts';
 import type { ListWithEntries } from './client.ts';
-import { ApiError, besidePage, jsonBody, type Send, sender } from './request.ts';
+import { ApiError, besidePage, items, json, listPath, send } from './request.ts';
 
 export type NewList = Answer<typeof newListBody>;
 export type RunningJob = Answer<typeof runningJob>;
@@ -25,55 +25,31 @@ export interface JobReport {
   };
 }
 
-export interface AddingApi {
-  /** Sends a list; the server reads it in a job of its own. */
-  add(list: NewList): Promise<RunningJob>;
-  /** Starts any other job by its route. */
-  start(path: string, body: object): Promise<RunningJob>;
-  /** Null when the server cannot tell. */
-  hasDemo(signal: AbortSignal): Promise<boolean | null>;
-  /** Calls back with the whole job as it changes, until it is over; rejects when the server is gone. */
-  watch(job: RunningJob, onChange: (job: RunningJob) => void): Promise<RunningJob>;
-  /** Waits for its end; rejects unless it is done. */
-  finish(job: RunningJob): Promise<void>;
-  /** Removes a list, and the papers that no other list leads to. */
-  remove(list: string): Promise<void>;
-  stop(job: string): Promise<void>;
-  list(id: string): Promise<ListWithEntries>;
-  review(list: string): Promise<readonly ReviewItem[]>;
-  decide(list: string, decision: Decision): Promise<Decided>;
-}
+export type AddingApi = ReturnType<typeof createAddingApi>;
 
 /** @param page gives the path of another workspace's page */
-export function createAddingApi(
-  ask: typeof fetch = (...request) => fetch(...request),
-  page: () => string | undefined = () => undefined,
-): AddingApi {
-  const send: Send = (address, init) => sender(ask, page())(address, init);
-  const post = async <T>(address: string, body: unknown) => (await (await send(address, jsonBody(body))).json()) as T;
-  const listPath = (id: string, rest: string) => `/api/lists/${encodeURIComponent(id)}/${rest}`;
-  const finish = async (job: RunningJob) => {
+export function createAddingApi(page: () => string | undefined = () => undefined) {
+  const start = (path: string, body: object) => json<RunningJob>(path, { body, page: page() });
+  const finish = async (job: RunningJob): Promise<void> => {
     const { status, problem } = await watch(job, () => {}, page());
     if (status !== 'done') throw new ApiError('internal', problem ?? 'The job was stopped.');
   };
   return {
-    add: (list) => post('/api/lists', list),
-    watch: (job, onChange) => watch(job, onChange, page()),
+    /** Starts a job by its route. */
+    start,
+    /** Sends a list; the server reads it in a job of its own. */
+    add: (list: NewList) => start('/api/lists', list),
+    /** Calls back with the whole job as it changes, until it is over; rejects when the server is gone. */
+    watch: (job: RunningJob, onChange: (job: RunningJob) => void) => watch(job, onChange, page()),
+    /** Waits for the end of a job; rejects unless it is done. */
     finish,
-    start: post,
-    hasDemo: async (signal) =>
-      ((await (await send('/api/demo', { signal })).json()) as { present: boolean | null }).present,
-    remove: async (list) =>
-      finish(await (await send(`/api/lists/${encodeURIComponent(list)}?prune=true`, { method: 'DELETE' })).json()),
-    stop: async (job) => {
-      await send(`/api/jobs/${encodeURIComponent(job)}/cancel`, { method: 'POST' });
-    },
-    list: async (id) => (await send(`/api/lists/${encodeURIComponent(id)}`, {})).json(),
-    review: async (list) => {
-      const response = await send(listPath(list, 'review'), {});
-      return ((await response.json()) as { items: readonly ReviewItem[] }).items;
-    },
-    decide: (list, decision) => post(listPath(list, 'decisions'), decision),
+    /** Removes a list, and the papers that no other list leads to. */
+    remove: async (list: string) =>
+      finish(await json(listPath(list, '?prune=true'), { method: 'DELETE', page: page() })),
+    stop: (job: string) => send(`/api/jobs/${encodeURIComponent(job)}/cancel`, { method: 'POST', page: page() }),
+    list: (id: string) => json<ListWithEntries>(listPath(id), { page: page() }),
+    review: (list: string) => items<ReviewItem>(listPath(list, '/review'), { page: page() }),
+    decide: (list: string, body: Decision) => json<Decided>(listPath(list, '/decisions'), { body, page: page() }),
   };
 }
 
@@ -106,7 +82,10 @@ function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: stri
       const others = current.progress.filter((each) => each.stage !== stage);
       return { ...current, progress: [...others, { stage, done, total, secondsLeft }] };
     });
-    on<Pick<RunningJob, 'lines'>>('lines', ({ lines }) => ({ ...current, lines: withLines(current.lines, lines) }));
+    on<Pick<RunningJob, 'lines'>>('lines', ({ lines }) => ({
+      ...current,
+      lines: distinctBy([...current.lines, ...lines], ({ key }) => key),
+    }));
     events.addEventListener('error', () => {
       // Otherwise the browser connects again by itself, and gets the whole job first.
       if (events.readyState !== EventSource.CLOSED) return;
@@ -117,8 +96,4 @@ function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: stri
 
 export function isOver({ status }: Pick<RunningJob, 'status'>): boolean {
   return status === 'done' || status === 'failed' || status === 'cancelled';
-}
-
-function withLines(known: readonly AddedLine[], told: readonly AddedLine[]): AddedLine[] {
-  return distinctBy([...known, ...told], ({ key }) => key);
 }

@@ -2,6 +2,7 @@
  * Which papers the reader has read. The server keeps them for its one reader; where it has several (a token is set), this browser
  * does.
  */
+import { json } from './request.ts';
 
 /** Dates by id. */
 export type PapersRead = ReadonlyMap<string, string>;
@@ -12,30 +13,22 @@ interface ServerAnswer {
   readonly items: readonly { readonly id: string; readonly date: string }[];
 }
 
-export interface PapersReadApi {
-  papersRead(signal?: AbortSignal): Promise<PapersRead>;
-  /** @returns all papers that were read, with the change */
-  markRead(id: string, isRead: boolean): Promise<PapersRead>;
-}
-
-/** @param send asks the server, and throws when it answers with an error */
-export function papersReadApi(send: (address: string, init: RequestInit) => Promise<Response>): PapersReadApi {
+export function papersReadApi() {
   let storageName = defaultStorage;
   let isServers: boolean | undefined;
   const papersRead = async (signal?: AbortSignal): Promise<PapersRead> => {
-    const response = await send('/api/read', signal === undefined ? {} : { signal });
-    const answer = (await response.json()) as ServerAnswer;
+    const answer = await json<ServerAnswer>('/api/read', { signal });
     isServers = answer.isKept;
     if (answer.workspace !== undefined) storageName = `${defaultStorage}.${answer.workspace}`;
     return isServers ? datesOf(answer) : keptHere(storageName);
   };
   return {
     papersRead,
-    async markRead(id, isRead) {
+    /** Returns all papers that were read, with the change. */
+    async markRead(id: string, isRead: boolean): Promise<PapersRead> {
       if (isServers === undefined) await papersRead();
       if (isServers === false) return keepHere(storageName, id, isRead);
-      const response = await send(`/api/read/${encodeURIComponent(id)}`, { method: isRead ? 'PUT' : 'DELETE' });
-      return datesOf((await response.json()) as ServerAnswer);
+      return datesOf(await json(`/api/read/${encodeURIComponent(id)}`, { method: isRead ? 'PUT' : 'DELETE' }));
     },
   };
 }

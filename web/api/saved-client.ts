@@ -1,6 +1,6 @@
-/** What the reader keeps in the library: collections, notes, and the papers skipped in a plan or added to it; and in Zotero. */
+/** Requests for collections, notes, the papers skipped in a plan or added to it, and sending papers to Zotero. */
 import type { Collection, CollectionSummary, PlanChoices } from '../../graph/answers/saved.ts';
-import { jsonBody, type Send } from './request.ts';
+import { items, json, send } from './request.ts';
 
 export type { CollectionSummary, PlanChoices };
 
@@ -10,27 +10,22 @@ export type SentToZotero = { readonly target: string } & Readonly<
 
 type Ids = readonly string[];
 
-export type SavedApi = ReturnType<typeof savedApi>;
+const collection = (name: string): string => `/api/collections/${encodeURIComponent(name)}`;
 
-export function savedApi(send: Send) {
-  const json = async <T>(path: string, method = 'GET', body?: object): Promise<T> =>
-    (await (await send(path, body === undefined ? { method } : { ...jsonBody(body), method })).json()) as T;
-  const collection = (name: string): string => `/api/collections/${encodeURIComponent(name)}`;
-  const choices = (of: string): string => `/api/plan-choices?of=${encodeURIComponent(of)}`;
-  return {
-    collections: async () => (await json<{ items: readonly CollectionSummary[] }>('/api/collections')).items,
-    /** Creates the collection if there is none of this name. */
-    changeCollection: (name: string, change: { add?: Ids; remove?: Ids; name?: string }) =>
-      json<Collection>(collection(name), 'PATCH', change),
-    removeCollection: (name: string) => json<unknown>(collection(name), 'DELETE'),
-    notes: async () => (await json<{ items: readonly { id: string; text: string }[] }>('/api/notes')).items,
-    /** `keepalive` lets a note arrive that was typed just before the page closed. */
-    writeNote: (id: string, text: string) =>
-      send(`/api/notes/${encodeURIComponent(id)}`, { ...jsonBody({ text }), method: 'PUT', keepalive: true }),
-    offersZotero: async () => (await json<{ offered: boolean }>('/api/zotero')).offered,
-    /** @param dry only asks what would be added */
-    sendToZotero: (ids: Ids, dry: boolean) => json<SentToZotero>(`/api/zotero/items?dry=${dry}`, 'POST', { ids }),
-    planChoices: (of: string) => json<PlanChoices>(choices(of)),
-    keepPlanChoices: (of: string, ids: { skip: Ids; include: Ids }) => json<PlanChoices>(choices(of), 'PUT', ids),
-  };
-}
+export const savedApi = {
+  collections: () => items<CollectionSummary>('/api/collections'),
+  /** Creates the collection if there is none of this name. */
+  changeCollection: (name: string, body: { add?: Ids; remove?: Ids; name?: string }) =>
+    json<Collection>(collection(name), { method: 'PATCH', body }),
+  removeCollection: (name: string) => send(collection(name), { method: 'DELETE' }),
+  notes: () => items<{ id: string; text: string }>('/api/notes'),
+  /** `keepalive` lets a note arrive that was typed just before the page closed. */
+  writeNote: (id: string, text: string) =>
+    send(`/api/notes/${encodeURIComponent(id)}`, { method: 'PUT', body: { text }, keepalive: true }),
+  offersZotero: async () => (await json<{ offered: boolean }>('/api/zotero')).offered,
+  /** @param dry only asks what would be added */
+  sendToZotero: (ids: Ids, dry: boolean) => json<SentToZotero>('/api/zotero/items', { query: { dry }, body: { ids } }),
+  planChoices: (of: string) => json<PlanChoices>('/api/plan-choices', { query: { of } }),
+  keepPlanChoices: (of: string, body: { skip: Ids; include: Ids }) =>
+    json<PlanChoices>('/api/plan-choices', { method: 'PUT', query: { of }, body }),
+};

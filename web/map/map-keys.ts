@@ -34,11 +34,11 @@ function onAnyPaper(key: string, { explorer: { state, hovered, actions }, view }
     '=': () => view.zoomBy(1.25),
     '-': () => view.zoomBy(0.8),
     '0': () => view.fit(),
-    a: () => actions.selectAnswer(),
+    a: () => actions.addSelected(),
     Escape: () => {
       if (hovered.peek() !== null) actions.hover(null);
       else if (state.peek().paper !== null) actions.closePaper();
-      else if (state.peek().selected.length > 0) actions.clearSelection();
+      else if (state.peek().selected.length > 0) actions.select([]);
       else actions.goHome();
     },
   };

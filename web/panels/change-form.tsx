@@ -1,9 +1,7 @@
-/** A small form that changes something on the server: shows a failure, and asks for the token when the server wants it. */
-import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { ApiError } from '../api/request.ts';
-import { keepToken } from '../api/token.ts';
+import { keepToken } from '../api/storage.ts';
+import { Problem, useWork } from './use-work.tsx';
 
 interface Props {
   /** The label of the button that submits. */
@@ -17,42 +15,30 @@ interface Props {
 
 export function ChangeForm({ action, children, startsAtOnce, onSubmit, onCancel }: Props) {
   const form = useRef<HTMLFormElement>(null);
-  const isBusy = useSignal(false);
-  const failure = useSignal<ApiError | null>(null);
+  const { isBusy, failure, run } = useWork();
   // Without a field the focus goes to Cancel, so that a second Enter removes nothing.
   useEffect(() => form.current!.querySelector<HTMLElement>('input, [type=button]')!.focus(), []);
   useEffect(() => void (startsAtOnce && form.current!.requestSubmit()), []);
-  const submit = async (event: Event) => {
+  const submit = (event: Event): void => {
     event.preventDefault();
-    if (isBusy.peek()) return;
     const fields = new FormData(form.current!);
     if (fields.has('token')) keepToken(String(fields.get('token')).trim());
-    isBusy.value = true;
-    failure.value = await onSubmit(fields).then(
-      () => null,
-      (error: Error) => (error instanceof ApiError ? error : new ApiError('internal', error.message)),
-    );
-    isBusy.value = false;
+    void run(() => onSubmit(fields));
   };
-  const needsToken = failure.value?.code === 'unauthorized';
   return (
-    <form ref={form} class="change-form" aria-busy={isBusy.value} onSubmit={submit}>
+    <form ref={form} class="change-form" aria-busy={isBusy} onSubmit={submit}>
       {children}
-      {failure.value !== null && (
-        <p class="failure" role="alert">
-          {failure.value.message} {needsToken ? '' : failure.value.hint}
-        </p>
-      )}
-      {needsToken && (
+      <Problem error={failure} />
+      {failure?.code === 'unauthorized' && (
         <label>
           The value of STEMMA_TOKEN <input name="token" type="password" autocomplete="off" required />
         </label>
       )}
       <p>
-        <button type="submit" class="button is-main" aria-disabled={isBusy.value}>
-          {isBusy.value ? 'Working …' : action}
+        <button type="submit" class="button is-main" aria-disabled={isBusy}>
+          {isBusy ? 'Working …' : action}
         </button>{' '}
-        <button type="button" class="button" aria-disabled={isBusy.value} onClick={() => isBusy.peek() || onCancel()}>
+        <button type="button" class="button" aria-disabled={isBusy} onClick={() => isBusy || onCancel()}>
           Cancel
         </button>
       </p>

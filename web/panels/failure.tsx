@@ -1,6 +1,5 @@
 /** What went wrong with the question that was asked last. It stands over the list, so that nothing lies on the picture. */
 import { splitFetchAdvice } from '../../graph/model/topic.ts';
-import { keepToken } from '../api/token.ts';
 import { useExplorer } from '../state/context.ts';
 import { fetchTopic, topicFetch } from '../state/topic-fetch.ts';
 import { TokenForm } from './token-form.tsx';
@@ -53,8 +52,7 @@ export function NotSaved() {
   const dismiss = (): void => {
     saved.failed.value = [];
   };
-  const retry = (token?: string): void => {
-    if (token !== undefined) keepToken(token);
+  const retry = (): void => {
     dismiss();
     for (const { change } of failed) void saved.change(change);
   };
@@ -65,7 +63,7 @@ export function NotSaved() {
       </p>
       {error.code === 'unauthorized' && <TokenForm why="Saving needs the token." onToken={retry} />}
       <p class="button-row">
-        <button type="button" class="button" onClick={() => retry()}>
+        <button type="button" class="button" onClick={retry}>
           Try again
         </button>
         <button type="button" class="button" onClick={dismiss}>

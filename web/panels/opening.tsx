@@ -2,7 +2,7 @@
 import type { Statement } from '../../graph/answers/paper.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
 import { statementOrigin, statementText } from '../../graph/model/statement-words.ts';
-import { useExplorer } from '../state/context.ts';
+import { Open } from './links.tsx';
 import './opening.css';
 
 /** Statements after the first are folded away, so that the answer itself stays in view. */
@@ -25,22 +25,15 @@ export function Opening({ of }: { readonly of: { readonly opening?: readonly Sta
 }
 
 function Stated({ statement }: { readonly statement: Statement }) {
-  const { actions } = useExplorer();
   return (
     <>
       <p dir="auto">{statementText(statement)}</p>
       <p class="opening-origin muted">
         <span>{statementOrigin(statement)}</span>
         {statement.papers.map((paper) => (
-          <button
-            key={paper.id}
-            type="button"
-            class="link-button"
-            dir="auto"
-            onClick={() => actions.openPaper(paper.id)}
-          >
+          <Open key={paper.id} id={paper.id}>
             {labelOf(paper)}
-          </button>
+          </Open>
         ))}
       </p>
     </>

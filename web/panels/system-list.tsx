@@ -1,13 +1,11 @@
 /** Systems that people run: what each is, and who says that it comes from the subject. */
 
+import { webAddress } from '../../graph/model/paper-links.ts';
 import type { SystemsAnswer } from '../api/client.ts';
-import { useExplorer } from '../state/context.ts';
-import { webAddress } from '../state/paper-words.ts';
-import { Outside } from './links.tsx';
+import { Open, Outside } from './links.tsx';
 
 /** What a system is, and what it takes from where. */
 export function SystemItself({ system }: { readonly system: NonNullable<SystemsAnswer['system']> }) {
-  const { actions } = useExplorer();
   const { name, what, url, from, partition } = system;
   return (
     <section>
@@ -19,13 +17,7 @@ export function SystemItself({ system }: { readonly system: NonNullable<SystemsA
       <ul class="systems">
         {from.map((link) => (
           <li key={link.to}>
-            {link.to.includes(':') ? (
-              <button type="button" class="link-button" onClick={() => actions.openPaper(link.to)}>
-                {link.name}
-              </button>
-            ) : (
-              <b>{link.name}</b>
-            )}{' '}
+            {link.to.includes(':') ? <Open id={link.to}>{link.name}</Open> : <b>{link.name}</b>}{' '}
             <span class="muted" dir="auto">
               {link.what}. <Outside url={link.source}>Source</Outside>
             </span>

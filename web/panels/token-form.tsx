@@ -1,9 +1,12 @@
-/** Asks once for the token that changes need: this browser keeps it. */
-export function TokenForm({ onToken, why }: { readonly onToken: (token: string) => void; readonly why: string }) {
+/** Asks for the token that changes need, stores it in this browser, and then calls `onToken`. */
+import { keepToken } from '../api/storage.ts';
+export function TokenForm({ onToken, why }: { readonly onToken: () => void; readonly why: string }) {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     const token = String(new FormData(event.currentTarget as HTMLFormElement).get('token')).trim();
-    if (token !== '') onToken(token);
+    if (token === '') return;
+    keepToken(token);
+    onToken();
   };
   return (
     <form class="change-form" onSubmit={submit}>

@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { counted } from '../../graph/model/phrasing.ts';
 import type { SentToZotero } from '../api/saved-client.ts';
 import { useExplorer } from '../state/context.ts';
-import { isSystemId } from '../state/system-id.ts';
+import { paperIds } from '../state/system-id.ts';
 import { ChangeForm } from './change-form.tsx';
 
 const isOffered = signal(false);
@@ -22,7 +22,7 @@ export function useZotero(): boolean {
 /** Says how many papers it will add and where, and adds them only when the reader agrees. */
 export function SendToZotero({ ids: all }: { readonly ids: readonly string[] }) {
   const { api, actions } = useExplorer();
-  const ids = all.filter((id) => !isSystemId(id));
+  const ids = paperIds(all);
   const step = useSignal<'closed' | 'checking' | SentToZotero>('closed');
   const added = useSignal<string | null>(null);
   const close = (): void => void (step.value = 'closed');

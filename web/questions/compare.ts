@@ -4,7 +4,7 @@ import { distinctBy } from '../../graph/model/arrays.ts';
 import type { Api, Comparison, Paper, SaidQuestion } from '../api/client.ts';
 import type { Answer } from '../state/answer.ts';
 import { subjectName } from '../state/paper-words.ts';
-import type { AddressParts, Kind } from '../state/question.ts';
+import type { Kind } from '../state/question.ts';
 import { fieldOf, fieldPicture } from './field.ts';
 
 /** The groups of a comparison that can be opened. */
@@ -51,11 +51,7 @@ export const compareKind: Kind<CompareQuestion, CompareAnswer> = {
     const part = parts.find((each) => each === query.get('part')) ?? null;
     return of === '' ? null : compareOf(of, query.get('with')?.trim() ?? '', part);
   },
-  toAddress: ({ of, and, part }): AddressParts => [
-    ['compare', of],
-    ['with', and],
-    ...(part === null ? [] : [['part', part] as const]),
-  ],
+  toAddress: ({ of, and, part }) => ({ compare: of, with: and, part }),
   async load(api: Api, { of, and, part }, abort) {
     if (and === '') {
       const [first, similar, field] = await Promise.all([

@@ -1,7 +1,7 @@
 /** The whole field: what the page begins with. */
 import type { FieldAnswer } from '../api/client.ts';
-import { numberIn } from '../state/address.ts';
-import type { Answer } from '../state/answer.ts';
+import { numberIn, unless } from '../state/address.ts';
+import { type Answer, inField } from '../state/answer.ts';
 import type { Kind, Question } from '../state/question.ts';
 
 export interface FieldQuestion {
@@ -10,7 +10,7 @@ export interface FieldQuestion {
   readonly papers: number;
 }
 
-export const ordinaryPapers = 300;
+const ordinaryPapers = 300;
 /** More than so many the server does not give, and nobody could tell apart. */
 export const mostPapers = 3000;
 
@@ -22,7 +22,7 @@ export function fieldOf(papers = ordinaryPapers): FieldQuestion {
 export const fieldKind: Kind<FieldQuestion, Answer> = {
   ask: 'field',
   fromAddress: (query) => fieldOf(numberIn(query, 'papers', 1, mostPapers) ?? ordinaryPapers),
-  toAddress: ({ papers }) => (papers === ordinaryPapers ? [] : [['papers', papers]]),
+  toAddress: ({ papers }) => ({ papers: unless(papers, ordinaryPapers) }),
   load: async (api, { papers }, abort) => fieldPicture(await api.field(papers, abort), fieldOf),
   title: () => 'The whole field',
   papers: ({ papers }) => papers.map(({ paper }) => paper),
@@ -37,7 +37,7 @@ export function fieldPicture(
   return {
     kind: 'field',
     key: `field ${query.limit}`,
-    papers: papers.map((each) => ({ side: 'field', depth: 0, parent: null, why: null, hidden: 0, ...each })),
+    papers: papers.map((each) => ({ ...inField, ...each })),
     citations,
     highlighted: null,
     truncated,

@@ -1,6 +1,6 @@
 /** Chooses the picture beside a list of papers, so that it shows every paper and system of the list. */
 import type { Api, Cluster } from '../api/client.ts';
-import type { Answer, AnswerPaper } from '../state/answer.ts';
+import { type Answer, type AnswerPaper, inField } from '../state/answer.ts';
 import { clusterName } from '../state/belonging.ts';
 import type { Question } from '../state/question.ts';
 import { fieldPicture, mostPapers } from './field.ts';
@@ -26,28 +26,18 @@ export async function listPicture(
 ): Promise<Answer> {
   if (about.length > 0 && (systems.length > 0 || system !== null)) {
     const question = stemmaOf(about.slice(0, mostRoots), { limit: papersBesideSystems });
-    const tree = await loadTree(
-      api,
-      question,
-      system === null ? systems : [{ ...system, through: null }, ...systems],
-      abort,
-    );
+    const built = system === null ? systems : [{ ...system, through: null }, ...systems];
+    const tree = await loadTree(api, question, built, abort);
     // The picture belongs to the list: "Show all" opens the tree itself.
     return { ...tree, key: `systems ${tree.key}`, papers: tree.papers.map((each) => ({ ...each, hidden: 0 })) };
   }
   const field = fieldPicture(await api.field(cluster === undefined ? drawn : mostPapers, abort), withMore);
   if (!isHighlighted) return field;
-  const inField = new Map(field.papers.map((each) => [each.paper.id, each]));
-  const own = new Map(
-    groups.flatMap(({ papers }) =>
-      papers.map(({ paper }): [string, AnswerPaper] => [
-        paper.id,
-        inField.get(paper.id) ?? { paper, side: 'field', depth: 0, parent: null, why: null, hidden: 0 },
-      ]),
-    ),
-  );
+  const drawnPapers = new Map(field.papers.map((each) => [each.paper.id, each]));
+  const listed = groups.flatMap(({ papers }) => papers);
+  const own = new Map(listed.map(({ paper }) => [paper.id, drawnPapers.get(paper.id) ?? { ...inField, paper }]));
   if (cluster !== undefined) return clusterPicture(field, cluster, own);
-  const papers = [...new Map([...inField, ...own]).values()];
+  const papers = [...new Map([...drawnPapers, ...own]).values()];
   const { truncated } = field;
   return {
     ...field,

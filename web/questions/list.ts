@@ -2,8 +2,9 @@
  * Papers as a list: a cluster, a reading list, everything, or the answer to a question in words that has no view of its own.
  */
 import type { SaidQuestion } from '../api/client.ts';
+import type { Query } from '../api/request.ts';
 import { numberIn } from '../state/address.ts';
-import type { AddressParts, Kind, Question } from '../state/question.ts';
+import type { Kind, Question } from '../state/question.ts';
 import { type FieldQuestion, fieldKind, fieldOf } from './field.ts';
 import type { ListAnswer, ListSource } from './load-list.ts';
 
@@ -51,7 +52,7 @@ export const listKind: Kind<ListQuestion, ListAnswer> = {
     if (readingList !== '' && beside !== '') return listOf({ readingList, beside }, drawn);
     return listOf(readingList === '' ? 'everything' : { readingList }, drawn);
   },
-  toAddress: ({ of, drawn }): AddressParts => [...partsOf(of), ...fieldKind.toAddress(fieldOf(drawn))],
+  toAddress: ({ of, drawn }) => ({ ...partsOf(of), ...fieldKind.toAddress(fieldOf(drawn)) }),
   async load(api, { of, drawn }, abort) {
     const [{ loadList }, { listPicture }] = await Promise.all([import('./load-list.ts'), import('./list-picture.ts')]);
     const list = await loadList(api, of, abort);
@@ -65,13 +66,8 @@ export const listKind: Kind<ListQuestion, ListAnswer> = {
   fromAsked: ({ said }: SaidQuestion) => listOf({ words: said }),
 };
 
-function partsOf(of: ListSource): AddressParts {
-  if (of === 'everything') return [['list', '']];
-  if (of === 'read' || of === 'notes') return [[of, '']];
-  if ('saved' in of) return [['saved', of.saved]];
-  if ('search' in of) return [['search', of.search]];
-  if ('subject' in of) return [['subject', of.subject]];
-  if ('files' in of) return [['files', of.files]];
-  if ('words' in of) return [['ask', of.words]];
-  return [['list', of.readingList], ...(of.beside === undefined ? [] : [['beside', of.beside] as const])];
+function partsOf(of: ListSource): Query {
+  if (typeof of === 'string') return { [of === 'everything' ? 'list' : of]: '' };
+  if ('words' in of) return { ask: of.words };
+  return 'readingList' in of ? { list: of.readingList, beside: of.beside } : of;
 }

@@ -1,6 +1,5 @@
 /** Where the papers of a list come from: one shape for subjects, reading lists and answers to questions in words. */
 
-import { distinctBy } from '../../graph/model/arrays.ts';
 import { citationsWorldwide } from '../../graph/model/coverage.ts';
 import { byExport } from '../../graph/model/export-files.ts';
 import { summaryInList } from '../../graph/model/summary.ts';
@@ -17,9 +16,10 @@ import type {
 } from '../api/client.ts';
 import type { Answer } from '../state/answer.ts';
 import { clusterName } from '../state/belonging.ts';
+import { papersIn } from '../state/paper-words.ts';
 import { mostPapers } from './field.ts';
 
-/** The number of a subject, the id of a reading list, beside another one or alone, the name that the files of an export share, a question in words, what the reader has read, or everything. */
+/** `subject` is the number of a cluster, `files` the name that the files of an export share, and `words` a question. */
 export type ListSource =
   | { readonly subject: number }
   | { readonly readingList: string; readonly beside?: string }
@@ -119,11 +119,6 @@ export async function loadList(api: Api, of: ListSource, abort: AbortSignal): Pr
     topic: cluster.terms[0] ?? null,
     total: cluster.recorded,
   };
-}
-
-function papersIn(lists: readonly ListWithEntries[]): Paper[] {
-  const papers = lists.flatMap(({ items }) => items).flatMap(({ paper, papers: several }) => several ?? paper ?? []);
-  return distinctBy(papers, ({ id }) => id);
 }
 
 function besideEachOther({ first, second, shared, onlyFirst, onlySecond, neither }: ComparedLists): PaperGroups {

@@ -1,8 +1,8 @@
 /** The most cited works of the field, or of a topic. */
 import type { MostCitedAnswer, MostCitedQuery, SaidQuestion } from '../api/client.ts';
-import { numberIn } from '../state/address.ts';
+import { numberIn, unless, yearsIn } from '../state/address.ts';
 import type { Answer } from '../state/answer.ts';
-import type { AddressParts, Kind } from '../state/question.ts';
+import type { Kind } from '../state/question.ts';
 import { fieldKind, fieldOf } from './field.ts';
 
 export interface MostCitedQuestion extends Omit<MostCitedQuery, 'of' | 'only'> {
@@ -30,26 +30,25 @@ export const mostCitedKind: Kind<MostCitedQuestion, MostCitedShown> = {
   fromAddress(query) {
     const [of, type, notIn] = [query.get('most-cited'), query.get('type'), query.get('not-in')];
     if (of === null) return null;
-    const [from, to] = [numberIn(query, 'from', 0, 9999), numberIn(query, 'to', 0, 9999)];
     return mostCitedOf(of.trim(), {
       limit: numberIn(query, 'top', 1, maxWorks) ?? usual.limit,
       sort: query.get('sort') === 'year' ? 'year' : usual.sort,
       drawn: fieldKind.fromAddress(query)!.papers,
       ...((type === 'book' || type === 'review') && { type }),
       ...(notIn && { notIn }),
-      ...(from !== null && { from }),
-      ...(to !== null && to >= (from ?? 0) && { to }),
+      ...yearsIn(query),
     });
   },
-  toAddress({ of, limit, sort, type, from, to, drawn, notIn }): AddressParts {
-    const own = { top: limit === usual.limit ? undefined : limit, sort: sort === usual.sort ? undefined : sort };
-    const parts = Object.entries({ ...own, type, from, to, 'not-in': notIn });
-    return [
-      ['most-cited', of],
-      ...parts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const])),
-      ...fieldKind.toAddress(fieldOf(drawn)),
-    ];
-  },
+  toAddress: ({ of, limit, sort, type, from, to, drawn, notIn }) => ({
+    'most-cited': of,
+    top: unless(limit, usual.limit),
+    sort: unless(sort, usual.sort),
+    type,
+    from,
+    to,
+    'not-in': notIn,
+    ...fieldKind.toAddress(fieldOf(drawn)),
+  }),
   async load(api, question, abort) {
     const { ask: _, drawn, ...query } = question;
     const [ranking, { listPicture }] = await Promise.all([api.mostCited(query, abort), import('./list-picture.ts')]);

@@ -1,7 +1,7 @@
 /** The citation network of another question's answer, or of some papers. */
 import { idsIn, type Kinds, kindOf, questionIn } from '../state/address.ts';
 import type { Answer } from '../state/answer.ts';
-import type { AddressParts, Kind, Question } from '../state/question.ts';
+import type { Kind, Question } from '../state/question.ts';
 
 export interface NetworkQuestion {
   readonly ask: 'network';
@@ -40,11 +40,11 @@ export function networkKind(kinds: Kinds, load: NetworkKind['load']): NetworkKin
       const ids = idsIn(query, 'node');
       return networkOf(ids.length > 0 ? ids : questionIn(kinds, query), idsIn(query, 'expand'));
     },
-    toAddress: ({ of, expanded }): AddressParts => [
-      ...('ask' in of ? kindOf(kinds, of.ask).toAddress(of) : of.map((id) => ['node', id] as const)),
-      ['view', 'network'],
-      ...expanded.map((id) => ['expand', id] as const),
-    ],
+    toAddress: ({ of, expanded }) => ({
+      ...('ask' in of ? kindOf(kinds, of.ask).toAddress(of) : { node: of }),
+      view: 'network',
+      expand: expanded,
+    }),
     load,
     title: (_, { name }) => `Network: ${name}`,
     papers: ({ papers }) => papers.map(({ paper }) => paper),

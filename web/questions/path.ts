@@ -25,10 +25,7 @@ export const pathKind: Kind<PathQuestion, PathsAnswer> = {
     const [of, and] = [query.get('path')?.trim() ?? '', query.get('to')?.trim() ?? ''];
     return of === '' || and === '' ? null : pathOf(of, and);
   },
-  toAddress: ({ of, and }) => [
-    ['path', of],
-    ['to', and],
-  ],
+  toAddress: ({ of, and }) => ({ path: of, to: and }),
   load: (api: Api, { of, and }, abort) => api.paths(of, and, mostWays, abort),
   title: (_, answer) => {
     const [older, newer] = inTime(answer);

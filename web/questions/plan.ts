@@ -3,9 +3,9 @@ import { pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { counted } from '../../graph/model/phrasing.ts';
 import type { Api, Paper, Plan, PlanRequest, SaidQuestion } from '../api/client.ts';
 import type { PlanChoices } from '../api/saved-client.ts';
-import { idsIn, numberIn } from '../state/address.ts';
+import { idsIn, numberIn, unless } from '../state/address.ts';
 import { subjectName } from '../state/paper-words.ts';
-import type { AddressParts, Kind } from '../state/question.ts';
+import type { Kind } from '../state/question.ts';
 
 export interface PlanQuestion {
   readonly ask: 'plan';
@@ -58,15 +58,15 @@ export const planKind: Kind<PlanQuestion, PlanAnswer> = {
       isWithoutRead: query.get('without') === 'read',
     });
   },
-  toAddress: ({ of, weeks, hours, more, include, known, isWithoutRead }): AddressParts => [
-    ['plan', of],
-    ...(weeks === null ? [] : [['weeks', weeks] as const]),
-    ...(hours === ordinary.hours ? [] : [['hours', hours] as const]),
-    ...(more === 0 ? [] : [['more', more] as const]),
-    ...include.map((id) => ['include', id] as const),
-    ...known.map((id) => ['known', id] as const),
-    ...(isWithoutRead ? [['without', 'read'] as const] : []),
-  ],
+  toAddress: ({ of, weeks, hours, more, include, known, isWithoutRead }) => ({
+    plan: of,
+    weeks,
+    hours: unless(hours, ordinary.hours),
+    more: unless(more, ordinary.more),
+    include,
+    known,
+    without: isWithoutRead ? 'read' : null,
+  }),
   load: async (api: Api, question, abort) => {
     const known = [...question.known, ...(question.isWithoutRead ? (await api.papersRead(abort)).keys() : [])];
     // A server without the library keeps no choices.

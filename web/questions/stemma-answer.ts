@@ -4,7 +4,7 @@ import type { Paper, StemmaAnswer } from '../api/client.ts';
 import type { Answer, AnswerCitation, AnswerPaper } from '../state/answer.ts';
 import { joinedTrees } from './joined-trees.ts';
 
-const rootAt = { side: 'root', depth: 0, parent: null, why: null } as const;
+const rootAt = { side: 'root', parent: null, why: null } as const;
 
 /** One or two family trees that share their roots. @param key of the picture */
 export function stemmaAnswer(answers: readonly StemmaAnswer[], key: string): Omit<Answer, 'more'> {

@@ -3,10 +3,10 @@
 import { opensWithThemes, pictureLabel } from '../../graph/layout/picture-labels.ts';
 import { labelOf } from '../../graph/model/paper-label.ts';
 import { counted } from '../../graph/model/phrasing.ts';
-import type { Api, StemmaQuestion as ApiQuestion, Paper, SaidQuestion, SystemsAnswer } from '../api/client.ts';
-import { idsIn, numberIn } from '../state/address.ts';
+import type { Api, Paper, SaidQuestion, SystemsAnswer, TreeRequest } from '../api/client.ts';
+import { idsIn, numberIn, unless } from '../state/address.ts';
 import type { Answer, AnswerTheme } from '../state/answer.ts';
-import type { AddressParts, Kind, Question } from '../state/question.ts';
+import type { Kind, Question } from '../state/question.ts';
 
 /** Toward newer papers (what builds on the roots), toward older ones (what they build on), or both at once. */
 export type Way = 'down' | 'up' | 'both';
@@ -46,6 +46,9 @@ const ordinary = {
   layout: null,
   openThemes: [],
 } as const;
+/** The fields that have the same name in the address. */
+const sameNames = ['way', 'depth', 'from', 'to', 'limit', 'about', 'layout'] as const;
+
 /** A band draws only its best papers, so a themed tree can hold as many as the server divides. */
 const themedPapers = 400;
 export const mostPapers = 500;
@@ -96,16 +99,13 @@ export const stemmaKind: Kind<StemmaQuestion, Answer> = {
       openThemes: idsIn(query, 'theme'),
     });
   },
-  toAddress: ({ roots, opened, ...question }): AddressParts => [
-    ...roots.map((id) => ['stemma', id] as const),
-    ...(['way', 'depth', 'from', 'to', 'limit', 'about', 'layout'] as const).flatMap((name) => {
-      const value = question[name];
-      return value === null || value === ordinary[name] ? [] : [[name, value] as const];
-    }),
-    ...(question.passing ? [['passing', 'shown'] as const] : []),
-    ...opened.map((id) => ['open', id] as const),
-    ...question.openThemes.map((id) => ['theme', id] as const),
-  ],
+  toAddress: (question) => ({
+    stemma: question.roots,
+    ...Object.fromEntries(sameNames.map((name) => [name, unless<unknown>(question[name], ordinary[name])])),
+    passing: question.passing ? 'shown' : null,
+    open: question.opened,
+    theme: question.openThemes,
+  }),
   load(api, question, abort) {
     const [root] = question.roots;
     const hasSystems = root !== undefined && question.roots.length === 1 && question.way !== 'up';
@@ -164,12 +164,12 @@ export async function loadTree(
   };
 }
 
-/** Whether a tree is themed shows only in its answer, so the server raises the usual limit for one that is. */
+/** Fetches one tree for each direction. A themed tree holds more papers: `themedLimit` lets the server decide that in one request. */
 async function fetchTrees(api: Api, question: StemmaQuestion, abort: AbortSignal) {
   const { layout, limit } = question;
   const larger = treesOf({ ...question, limit: themedPapers })[0]!.limit;
   const mayGrow = limit === ordinary.limit && layout !== 'dense';
-  const fetchWith = (more: Partial<ApiQuestion>) =>
+  const fetchWith = (more: Partial<TreeRequest>) =>
     Promise.all(treesOf(question).map((tree) => api.stemma({ ...tree, ...more }, abort)));
   const answers = await fetchWith(mayGrow ? { themedLimit: larger } : {});
   const papers = answers.flatMap((answer) => answer.papers.map(({ paper }) => paper));
@@ -205,11 +205,11 @@ function isWithin(year: number | null, { from, to }: StemmaQuestion): boolean {
 }
 
 /** Both ways are two trees, each with half of the papers. */
-function treesOf({ roots, way, depth, from, to, limit, opened, passing, about }: StemmaQuestion): ApiQuestion[] {
+function treesOf({ roots, way, depth, from, to, limit, opened, passing, about }: StemmaQuestion): TreeRequest[] {
   const directions = { down: ['descendants'], up: ['ancestors'], both: ['ancestors', 'descendants'] } as const;
   const each = way === 'both' ? Math.ceil(limit / 2) : limit;
   return directions[way].map((direction) => ({
-    ids: roots,
+    id: roots,
     direction,
     depth,
     from,
@@ -217,7 +217,7 @@ function treesOf({ roots, way, depth, from, to, limit, opened, passing, about }:
     limit: each,
     open: opened,
     passing,
-    ...(about === '' ? {} : { about }),
+    about: about || null,
   }));
 }
 
@@ -232,11 +232,10 @@ function titleOf(way: Way, names: string): string {
 }
 
 /** Names of the roots: "Paxos", "Paxos and Raft", "Paxos, Raft and 3 others". */
-export function rootNames({ papers }: Pick<Answer, 'papers'>, most = 2): string {
+function rootNames({ papers }: Answer): string {
   const roots = papers.filter(({ side }) => side === 'root').map(({ paper }) => paper);
   const names = roots.map(pictureLabel);
   if (names.length === 0) return 'this paper';
-  if (names.length <= most) return names.join(' and ');
-  const others = names.length - most;
-  return `${names.slice(0, most).join(', ')} and ${counted(others, 'other')}`;
+  if (names.length <= 2) return names.join(' and ');
+  return `${names[0]}, ${names[1]} and ${counted(names.length - 2, 'other')}`;
 }

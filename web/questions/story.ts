@@ -1,7 +1,7 @@
 /** How a topic, a cluster or the whole field developed. */
 import { saidYears } from '../../graph/model/said-years.ts';
 import type { SaidQuestion, Story } from '../api/client.ts';
-import { numberIn } from '../state/address.ts';
+import { numberIn, yearsIn } from '../state/address.ts';
 import { subjectName } from '../state/paper-words.ts';
 import type { Kind } from '../state/question.ts';
 
@@ -26,14 +26,14 @@ export const storyKind: Kind<StoryQuestion, Story> = {
   fromAddress(query) {
     const name = query.get('story');
     if (name === null) return null;
-    const [from, to] = [numberIn(query, 'from', 0, 9999), numberIn(query, 'to', 0, 9999)];
-    const story = storyOf(numberIn(query, 'cluster', 0, maxCluster) ?? (name.trim() || wholeField));
-    return { ...story, ...(from !== null && { from }), ...(to !== null && to >= (from ?? 0) && { to }) };
+    const of = numberIn(query, 'cluster', 0, maxCluster) ?? (name.trim() || wholeField);
+    return { ...storyOf(of), ...yearsIn(query) };
   },
-  toAddress: ({ of, from, to }) =>
-    Object.entries({ ...(typeof of === 'number' ? { story: '', cluster: of } : { story: of }), from, to }).flatMap(
-      ([name, value]) => (value === undefined ? [] : [[name, value] as const]),
-    ),
+  toAddress: ({ of, from, to }) => ({
+    ...(typeof of === 'number' ? { story: '', cluster: of } : { story: of }),
+    from,
+    to,
+  }),
   load: (api, { ask: _, of, ...years }, abort) => api.story(of, years, abort),
   title: ({ from, to }, story) => `How ${storyName(story)} developed${saidYears(from, to)}`,
   papers: ({ papers }) => papers,

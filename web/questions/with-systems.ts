@@ -34,9 +34,7 @@ export function withSystems(papers: readonly AnswerPaper[], root: string, system
     const parent = olderThan(system.year, through, shown) ?? root;
     const paper = asPaper(system);
     placeOf.set(system.id, paper.id);
-    const item: AnswerPaper = {
-      ...{ paper, side: 'newer', depth: 1, parent, why: whyBuilt(system), hidden: 0, isSystem: true },
-    };
+    const item: AnswerPaper = { paper, side: 'newer', parent, why: whyBuilt(system), hidden: 0, isSystem: true };
     shown.set(paper.id, item);
     added.push(item);
   }

@@ -1,7 +1,7 @@
 /** The picture as a file: a drawing (SVG), pixels (PNG), or one page with all its papers for people without Stemma. */
 import { fillViewer } from '../../graph/export/html-file.ts';
 import type { Api } from '../api/client.ts';
-import { sender } from '../api/request.ts';
+import { send } from '../api/request.ts';
 import { readColors } from '../map/colors.ts';
 import { isDenseMap } from '../map/legend.tsx';
 import { makeModel } from '../map/make-model.ts';
@@ -33,38 +33,25 @@ export async function saveShared(format: SharedFormat, picture: SharedPicture, a
   const clusters = await api.clusters();
   const source = `Made with Stemma on ${new Date().toLocaleDateString('en', { dateStyle: 'long' })}`;
   if (format === 'html') {
-    const viewer = await (await sender((...request) => fetch(...request))('/papers.html', {})).text();
+    const viewer = await (await send('/papers.html')).text();
     saveFile(name, fillViewer(viewer, await fileContents(api, { ...picture, source, clusters })), 'text/html');
     return;
   }
   const drawing = { colors: readColors(document.documentElement), measure: measureOnCanvas };
   const words = { title: picture.title, source };
   const copied = copyDrawing();
-  const svg =
+  const input = { answer: picture.answer, clusters, clusterOf: clusterOfPapers(clusters), size };
+  const { text: svg } =
     copied === null
-      ? drawPicture(
-          arrangedNetwork() ??
-            makeModel({
-              answer: picture.answer,
-              clusters,
-              clusterOf: clusterOfPapers(clusters),
-              size,
-              isDense: isDenseMap.value,
-            }),
-          words,
-          drawing,
-        )
+      ? drawPicture(arrangedNetwork() ?? makeModel({ ...input, isDense: isDenseMap.value }), words, drawing)
       : framed(
           copied,
           [...colorLegend(copied.clusters, drawing.colors), { mark: null, words: copied.legend }],
           words,
           drawing,
         );
-  saveFile(
-    name,
-    format === 'svg' ? svg.text : await pixelsOf(svg.text),
-    format === 'svg' ? 'image/svg+xml' : 'image/png',
-  );
+  if (format === 'svg') saveFile(name, svg, 'image/svg+xml');
+  else saveFile(name, await pixelsOf(svg), 'image/png');
 }
 
 /** The network on the stage, with its papers where the reader dragged them; null for other pictures. */

@@ -1,9 +1,7 @@
-/** Ways to pass on what is shown: its link, its picture, and one file for people without Stemma. */
-import { useSignal } from '@preact/signals';
-import { messageOf } from '../../graph/model/errors.ts';
 import { Stage } from '../map/stage.tsx';
 import { Menu } from '../panels/menu.tsx';
 import { copyText } from '../panels/tray/hand-over.ts';
+import { Problem, useWork } from '../panels/use-work.tsx';
 import type { Answer } from '../state/answer.ts';
 import { useExplorer } from '../state/context.ts';
 import { allViews } from '../views/all-views.ts';
@@ -24,25 +22,16 @@ export function ShareMenu() {
 
 function Ways({ close }: { close(): void }) {
   const { api, shown, title, actions } = useExplorer();
-  const isBusy = useSignal(false);
-  const failure = useSignal<string | null>(null);
+  const { isBusy, failure, run } = useWork();
   const now = shown.value;
   if (now === null) return 'There is no answer to share yet.';
   const isMap = allViews.find(({ kind }) => kind.ask === now.question.ask)?.Picture === (Stage as unknown);
-  const give = async (work: () => Promise<void>, done: string) => {
-    // A disabled button would lose the focus.
-    if (isBusy.peek()) return;
-    isBusy.value = true;
-    failure.value = null;
-    try {
+  const give = (work: () => Promise<void>, done: string) =>
+    run(async () => {
       await work();
       actions.announce(done);
       close();
-    } catch (error) {
-      failure.value = messageOf(error);
-    }
-    isBusy.value = false;
-  };
+    });
   const save = async (format: SharedFormat) => {
     const { saveShared } = await import('./save-shared.ts').catch(() => {
       // Gone with a newer build, on a server that was started again.
@@ -51,7 +40,7 @@ function Ways({ close }: { close(): void }) {
     await saveShared(format, { title: title.value, answer: now.answer as Answer }, api);
   };
   const way = (name: string, use: string, work: () => Promise<void>, done: string) => (
-    <button type="button" class="paper-button" aria-disabled={isBusy.value} onClick={() => give(work, done)}>
+    <button type="button" class="paper-button" aria-disabled={isBusy} onClick={() => give(work, done)}>
       <b>{name}</b>
       <br />
       <small class="muted">{use}</small>
@@ -68,11 +57,7 @@ function Ways({ close }: { close(): void }) {
       {files.map(
         ([format, name, use]) => (isMap || format !== 'html') && way(name, use, () => save(format), `${name} saved.`),
       )}
-      {failure.value !== null && (
-        <p class="failure" role="alert">
-          {failure.value}
-        </p>
-      )}
+      <Problem error={failure} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import { printNumber } from '../../graph/model/print-number.ts';
 import type { AddedLine, Candidate, JobReport, NewList, ReviewItem, RunningJob } from '../api/adding-client.ts';
 import type { Entry, Paper } from '../api/client.ts';
 import type { JustAdded } from './own-workspace.ts';
+import { papersOfEntry } from './paper-words.ts';
 
 export interface AddedList {
   readonly given: NewList;
@@ -42,15 +43,10 @@ export function groupsOf({ given, job, read, rejected }: AddedList): LineGroups 
   const entries = (read?.entries ?? []).filter(({ key }) => lines.size === 0 || lines.has(key));
   const isOpen = ({ status }: Entry) => status === 'ambiguous' || status === 'unresolved';
   const candidatesOf = ({ key }: Entry) => (rejected.has(key) ? [] : (read?.candidates.get(key) ?? []));
-  const found = entries.flatMap(({ key, paper, papers }) =>
-    (papers ?? (paper === undefined ? [] : [paper])).map((each) => {
-      return {
-        key: `${key} ${each.id}`,
-        paper: each,
-        isNew: lines.size > 0 && (lines.get(key)?.paper?.id ?? null) === null,
-      };
-    }),
-  );
+  const found = entries.flatMap((entry) => {
+    const isNew = lines.size > 0 && (lines.get(entry.key)?.paper?.id ?? null) === null;
+    return papersOfEntry(entry).map((paper) => ({ key: `${entry.key} ${paper.id}`, paper, isNew }));
+  });
   const open = entries.filter(isOpen);
   return {
     open: open

@@ -1,15 +1,19 @@
 /** Papers being added: what was sent, how far it is, and what a person decides. It goes on while its panel is closed. */
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { messageOf } from '../../graph/model/errors.ts';
-import type { AddingApi, Decision, JobReport, NewList, RunningJob } from '../api/adding-client.ts';
-import type { ListWithEntries } from '../api/client.ts';
-import { ApiError } from '../api/request.ts';
-import { keepToken } from '../api/token.ts';
+import {
+  type AddingApi,
+  type Decision,
+  isOver,
+  type JobReport,
+  type NewList,
+  type RunningJob,
+} from '../api/adding-client.ts';
+import { ApiError, asApiError } from '../api/request.ts';
 import { type AddedList, groupsOf, notLookedUp, singlePaper, withReview } from './added-lines.ts';
 
 export interface Adding {
   readonly lists: ReadonlySignal<readonly AddedList[]>;
-  /** Why the server wants a token, in its words: `giveToken` goes on where it was refused. Null when it wants none. */
+  /** Why the server wants a token, in its words: null when it wants none. */
   readonly tokenAsked: ReadonlySignal<string | null>;
   /** Whether the picture lacks what was added. */
   readonly isBehind: ReadonlySignal<boolean>;
@@ -23,19 +27,14 @@ export interface Adding {
   reject(key: string): void;
   /** The lists are gone, because none of their papers was found. */
   discard(): void;
-  giveToken(token: string): void;
+  /** Repeats the requests that were refused, after the reader gave the token. */
+  resume(): void;
   /** Lets the picture follow. */
   show(): void;
 }
 
-interface Tools {
-  readonly api: AddingApi;
-  readonly list: (id: string) => Promise<ListWithEntries>;
-  /** Brings the picture up to date; with the id of the list when it is one, and of the paper that was added alone. */
-  readonly onShow: (list: string | null, paper: string | null) => void;
-}
-
-export function createAdding({ api, list, onShow }: Tools): Adding {
+/** @param onShow brings the picture up to date; gets the id of the list if there is one only, and of a paper that was added alone */
+export function createAdding(api: AddingApi, onShow: (list: string | null, paper: string | null) => void): Adding {
   const lists = signal<readonly AddedList[]>([]);
   const tokenAsked = signal<string | null>(null);
   const isBehind = signal(false);
@@ -75,12 +74,12 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
         change(given, { failure: { message: ended.problem ?? 'The list could not be read.', hint: null } });
       }
     } catch (error) {
-      change(given, { failure: failureOf(error) });
+      change(given, { failure: asApiError(error) });
     }
   }
 
   async function readAgain(given: NewList, id: string) {
-    const [{ title, items }, review] = await Promise.all([list(id), api.review(id)]);
+    const [{ title, items }, review] = await Promise.all([api.list(id), api.review(id)]);
     change(given, { read: { id, title, entries: items, candidates: withReview(review) } });
   }
 
@@ -143,12 +142,12 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
       try {
         await readAgain(given, id);
       } catch (error) {
-        change(given, { failure: failureOf(error) });
+        change(given, { failure: asApiError(error) });
       }
     },
     stop: () => {
       const running = lists.peek().flatMap(({ job }) => (job === null ? [] : [job]));
-      for (const job of running.filter(isRunning)) void allowed(() => api.stop(job.id)).catch(() => {});
+      for (const job of running.filter((each) => !isOver(each))) void allowed(() => api.stop(job.id)).catch(() => {});
     },
     decide,
     reject: (key) => {
@@ -162,8 +161,7 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
           failure: { message: 'No paper was found, so nothing was added.', hint: notLookedUp(job?.report) },
         });
     },
-    giveToken: (token) => {
-      keepToken(token);
+    resume: () => {
       tokenAsked.value = null;
       const waiting = refused;
       refused = [];
@@ -174,10 +172,3 @@ export function createAdding({ api, list, onShow }: Tools): Adding {
 }
 
 const begun = { job: null, read: null, rejected: new Set<string>(), failure: null } as const;
-
-const isRunning = ({ status }: RunningJob) => status === 'waiting' || status === 'running';
-
-function failureOf(error: unknown): AddedList['failure'] {
-  if (error instanceof ApiError) return { message: error.message, hint: error.hint };
-  return { message: messageOf(error), hint: null };
-}

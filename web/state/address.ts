@@ -2,22 +2,29 @@
  * The URL of a view. The question is in the query string. Sets of papers follow `#`, which is never sent to the server,
  * because they can be longer than a server accepts.
  */
-import type { Kind, Question } from './question.ts';
-import type { ViewState } from './view-state.ts';
 
-/** @param kinds the last one answers any address: it is home */
+import { queryPairs } from '../api/request.ts';
+import type { Kind, Question } from './question.ts';
+
+/** What the page shows. The URL holds all of it, so that every view has a link. */
+export interface ViewState {
+  readonly question: Question;
+  /** The paper that is open in the pane. */
+  readonly paper: string | null;
+  readonly selected: readonly string[];
+  /** The reader's choice, for an answer that can be shown either way. */
+  readonly show?: 'list' | 'picture';
+}
+
+/** The last one answers any address: it is home. */
 export type Kinds = readonly Kind[];
 
 const inFragment = new Set(['node', 'expand', 'selected']);
 
 export function printAddress(kinds: Kinds, { question, paper, selected, show }: ViewState): string {
   const [query, fragment] = [new URLSearchParams(), new URLSearchParams()];
-  for (const [name, value] of kindOf(kinds, question.ask).toAddress(question)) {
-    (inFragment.has(name) ? fragment : query).append(name, String(value));
-  }
-  if (show !== undefined) query.append('show', show);
-  if (paper !== null) query.append('paper', paper);
-  for (const id of selected) fragment.append('selected', id);
+  const parts = queryPairs({ ...kindOf(kinds, question.ask).toAddress(question), show, paper, selected });
+  for (const [name, value] of parts) (inFragment.has(name) ? fragment : query).append(name, value);
   return `/${prefixed('?', readable(query))}${prefixed('#', readable(fragment))}`;
 }
 
@@ -58,6 +65,17 @@ export function numberIn(query: URLSearchParams, name: string, least: number, gr
   if (text === null || !/^\d{1,7}$/.test(text)) return null;
   const value = Number(text);
   return value >= least && value <= greatest ? value : null;
+}
+
+/** The years that `from` and `to` give; an end before the start is left out. */
+export function yearsIn(query: URLSearchParams): { from?: number; to?: number } {
+  const [from, to] = [numberIn(query, 'from', 0, 9999), numberIn(query, 'to', 0, 9999)];
+  return { ...(from !== null && { from }), ...(to !== null && to >= (from ?? 0) && { to }) };
+}
+
+/** Null for a default value, which an address leaves out. */
+export function unless<T>(value: T, usual: T): T | null {
+  return value === usual ? null : value;
 }
 
 /** `:` and `/` may stand in queries as they are; DOIs stay readable. */

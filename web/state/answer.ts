@@ -7,8 +7,6 @@ export interface AnswerPaper {
   readonly paper: Paper;
   /** Where it lies from the roots: toward newer papers, toward older ones; `field` where nothing was asked. */
   readonly side: 'root' | 'newer' | 'older' | 'field';
-  /** Citations away from the nearest root; 0 for roots and in the field. */
-  readonly depth: number;
   /** Id of the paper under which it is shown; null for roots, in the field, and where all between are left out. */
   readonly parent: string | null;
   /** Why it is shown there; null where nothing is said. */
@@ -22,6 +20,9 @@ export interface AnswerPaper {
   /** A system that people run, or the paper that describes one: drawn as a square. */
   readonly isSystem?: boolean;
 }
+
+/** The place of a paper that belongs to no tree. */
+export const inField = { side: 'field', parent: null, why: null, hidden: 0 } as const;
 
 export interface AnswerCitation {
   readonly citing: string;

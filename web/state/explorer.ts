@@ -4,20 +4,29 @@
  */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { messageOf } from '../../graph/model/errors.ts';
-import type { Api, Cluster, Leans, ListSummary, Paper, PaperDetails, SaidQuestion, Stats } from '../api/client.ts';
+import type {
+  Api,
+  Cluster,
+  Demo,
+  Leans,
+  ListSummary,
+  Paper,
+  PaperDetails,
+  SaidQuestion,
+  Stats,
+} from '../api/client.ts';
 import type { PapersRead } from '../api/papers-read.ts';
 import { ApiError } from '../api/request.ts';
-import { type Kinds, kindOf, parseAddress, printAddress } from './address.ts';
+import { type Kinds, kindOf, parseAddress, printAddress, type ViewState } from './address.ts';
 import { clusterOfPapers } from './belonging.ts';
 import { createLoader, type Loadable } from './loadable.ts';
 import type { Example, Offer, Question, Shown } from './question.ts';
 import { createSaved, type Saved } from './saved.ts';
-import { isSystemId, systemDetails } from './system-id.ts';
-import * as step from './view-state.ts';
+import { isSystemId, paperIds, systemDetails } from './system-id.ts';
 
 export interface Explorer {
   readonly api: Api;
-  readonly state: ReadonlySignal<step.ViewState>;
+  readonly state: ReadonlySignal<ViewState>;
   /** The question that was answered last, with its answer; null until the first. It stays while the next one is asked. */
   readonly shown: ReadonlySignal<Shown | null>;
   /** How it stands with the question that was asked last. */
@@ -40,14 +49,17 @@ export interface Explorer {
   readonly leans: ReadonlySignal<Leans | null>;
   /** The ids of these papers: the pane names them, the map draws lines to them. Null while they are not known. */
   readonly named: ReadonlySignal<ReadonlySet<string> | null>;
-  /** The subjects of the whole graph. */
+  /** The clusters of the whole graph. */
   readonly clusters: ReadonlySignal<readonly Cluster[]>;
-  /** Whether the subjects came, or will not come. */
+  /** Whether the clusters have arrived, or their request has failed. */
   readonly clustersSettled: ReadonlySignal<boolean>;
-  /** Number of the subject of each paper. */
+  /** The number of each paper's cluster. */
   readonly clusterOf: ReadonlySignal<ReadonlyMap<string, number>>;
   /** The reading lists, without their lines. */
   readonly lists: ReadonlySignal<readonly ListSummary[]>;
+  /** Null until the server has answered. */
+  readonly demo: ReadonlySignal<Demo | null>;
+  readonly isOnlyDemo: ReadonlySignal<boolean>;
   readonly stats: ReadonlySignal<Stats | null>;
   /** The papers that the reader has read, with the dates. */
   readonly papersRead: ReadonlySignal<PapersRead>;
@@ -91,9 +103,8 @@ export interface Actions {
   closePaper(): void;
   select(ids: readonly string[]): void;
   toggleSelected(id: string): void;
-  /** Selects every paper of the answer. */
-  selectAnswer(): void;
-  clearSelection(): void;
+  /** Adds papers to the selection; by default all of the answer. */
+  addSelected(ids?: readonly string[]): void;
   markRead(id: string, isRead: boolean): void;
   hover(id: string | null): void;
   ring(ids: readonly string[]): void;
@@ -125,9 +136,9 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   const state = signal(parseAddress(kinds, addressBar.read()));
   addressBar.onChange((isNew) => {
     const next = parseAddress(kinds, addressBar.read());
-    adjust(isNew ? next : step.withSelected(next, state.peek().selected));
+    adjust(isNew ? next : { ...next, selected: state.peek().selected });
   });
-  const saved = createSaved(api);
+  const saved = createSaved();
   const wantsPane = signal(state.peek().paper !== null);
   const papersRead = signal<PapersRead>(new Map());
   const hovered = signal<string | null>(null);
@@ -141,7 +152,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     paper: createLoader<PaperDetails>(),
     leans: createLoader<Leans>(),
     clusters: createLoader<readonly Cluster[]>(),
-    lists: createLoader<readonly ListSummary[]>(),
+    contents: createLoader<Awaited<ReturnType<Api['contents']>>>(),
     stats: createLoader<Stats>(),
   };
   const home = parseAddress(kinds, '/').question;
@@ -163,7 +174,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   function loadGraph(force = false) {
     loaders.stats.load('', (abort) => api.stats(abort), force);
     loaders.clusters.load('', (abort) => api.clusters(abort), force);
-    loaders.lists.load('', (abort) => api.lists(abort), force);
+    loaders.contents.load('', (abort) => api.contents(abort), force);
     void keepRead(api.papersRead());
     void saved.load();
   }
@@ -208,7 +219,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     const id = state.peek().paper;
     // A link may call a paper by another of its names; lists and pictures know it by its id.
     if (status === 'ready' && value !== null && id !== null && value.id !== id) {
-      adjust(step.withPaper(state.peek(), value.id));
+      adjust({ ...state.peek(), paper: value.id });
     }
   });
 
@@ -219,12 +230,12 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
   const clusters = computed(() => loaders.clusters.state.value.value ?? []);
 
   /** A new entry in the history: back leads to what was before. */
-  function go(next: step.ViewState) {
+  function go(next: ViewState) {
     const address = printAddress(kinds, next);
     if (address !== printAddress(kinds, state.peek())) addressBar.push(address);
     state.value = next;
   }
-  function adjust(next: step.ViewState) {
+  function adjust(next: ViewState) {
     addressBar.replace(printAddress(kinds, next));
     state.value = next;
   }
@@ -233,7 +244,9 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     ask: (asked) => {
       // The answer has its place where papers are added.
       adding.value = null;
-      go(step.withQuestion(state.peek(), asked));
+      // The selection stays, and within one kind of question the choice of list or picture.
+      const now = state.peek();
+      go({ ...(asked.ask === now.question.ask && now), question: asked, paper: null, selected: now.selected });
     },
     askSaid: (asked, others) => {
       const { question: understood } = asked;
@@ -248,28 +261,25 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     openPaper: (id) => {
       const { question: asked } = state.peek();
       const completed = kindOf(kinds, asked.ask).withPaper?.(asked, id) ?? null;
-      if (completed === null) go(step.withPaper(state.peek(), id));
+      if (completed === null) go({ ...state.peek(), paper: id });
       else actions.ask(completed);
       wantsPane.value = completed === null;
     },
     followRow: (id) => {
       wantsPane.value = false;
-      (state.peek().paper === null ? go : adjust)(step.withPaper(state.peek(), id));
+      (state.peek().paper === null ? go : adjust)({ ...state.peek(), paper: id });
     },
     findPaper: (id) => {
       adding.value = null;
       actions.openPaper(id);
     },
-    closePaper: () => go(step.withPaper(state.peek(), null)),
-    select: (ids) => adjust(step.withSelected(state.peek(), ids.filter(isPaper))),
+    closePaper: () => go({ ...state.peek(), paper: null }),
+    select: (ids) => adjust({ ...state.peek(), selected: [...new Set(paperIds(ids))] }),
+    addSelected: (ids = papers.peek().map(({ id }) => id)) => actions.select([...selected.peek(), ...ids]),
     toggleSelected: (id) => {
-      if (isPaper(id)) adjust(step.withToggled(state.peek(), id));
+      const others = selected.peek().filter((each) => each !== id);
+      actions.select(others.length < selected.peek().length ? others : [...others, id]);
     },
-    selectAnswer: () => {
-      const ids = papers.peek().flatMap(({ id }) => (isPaper(id) ? id : []));
-      adjust(step.withSelected(state.peek(), [...state.peek().selected, ...ids]));
-    },
-    clearSelection: () => adjust(step.withSelected(state.peek(), [])),
     markRead: (id, isRead) => {
       void keepRead(api.markRead(id, isRead));
     },
@@ -307,7 +317,7 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     state,
     shown,
     status: loaders.shown.state,
-    title: computed(() => (shown.value === null ? '' : titleOf(kinds, shown.value))),
+    title: computed(() => (shown.value === null ? '' : shownKind().title(shown.value.question, shown.value.answer))),
     shownAs,
     papers,
     saved,
@@ -322,7 +332,9 @@ export function createExplorer(api: Api, kinds: Kinds, addressBar: AddressBar): 
     clusters,
     clustersSettled: computed(() => ['ready', 'failed'].includes(loaders.clusters.state.value.status)),
     clusterOf: computed(() => clusterOfPapers(clusters.value)),
-    lists: computed(() => loaders.lists.state.value.value ?? []),
+    lists: computed(() => loaders.contents.state.value.value?.lists ?? []),
+    demo: computed(() => loaders.contents.state.value.value?.demo ?? null),
+    isOnlyDemo: computed(() => loaders.contents.state.value.value?.isOnlyDemo === true),
     stats: computed(() => loaders.stats.state.value.value),
     papersRead,
     hovered,
@@ -345,15 +357,6 @@ function questionFor(kinds: Kinds, asked: SaidQuestion): Question | undefined {
   return kinds.map((kind) => kind.fromAsked?.(asked) ?? null).find((each) => each !== null);
 }
 
-/** Systems have no BibTeX. */
-function isPaper(id: string): boolean {
-  return !isSystemId(id);
-}
-
 function idsOf({ references, citations }: Leans): ReadonlySet<string> {
   return new Set([...references, ...citations].map(({ id }) => id));
-}
-
-function titleOf(kinds: Kinds, { question, answer }: Shown): string {
-  return kindOf(kinds, question.ask).title(question, answer);
 }

@@ -8,7 +8,7 @@ import { groupsOf, singlePaper, warningsOf } from './added-lines.ts';
 import type { Adding } from './adding.ts';
 import type { Explorer } from './explorer.ts';
 import { fieldName } from './field-name.ts';
-import { createOwnWorkspace, freeName, hasOnlyDemo } from './own-workspace.ts';
+import { createOwnWorkspace, freeName } from './own-workspace.ts';
 
 /** The reader wants the papers in the demo. */
 export const addsToDemo = signal(false);
@@ -17,16 +17,19 @@ export const newField = signal<{ readonly workspace: Workspace; readonly isNamed
 
 /** Creates the workspace with the first list. Its path changes with its name, so each request looks it up. */
 export function firstFieldApi(explorer: Explorer): AddingApi {
-  const api = createAddingApi(undefined, () => newField.peek()?.workspace.path);
+  const api = createAddingApi(() => newField.peek()?.workspace.path);
   const add: AddingApi['add'] = async (list) => {
-    if (newField.peek() === null && !addsToDemo.peek() && (await hasOnlyDemo(explorer)))
+    if (newField.peek() === null && !addsToDemo.peek() && (await explorer.api.contents()).isOnlyDemo)
       newField.value = { workspace: await createOwnWorkspace('new field'), isNamed: false };
     return api.add(list);
   };
   return { ...api, add };
 }
 
-/** Names the workspace once all lists are read, and opens it unless there is something to tell. An empty one is removed. */
+/**
+ * Names the workspace once all lists are read, and opens it unless there are open lines or warnings. If no paper was found, it is
+ * removed, unless it has its name already: it may then hold the reader's decisions, or papers added in another tab.
+ */
 export async function finishField(explorer: Explorer, adding: Adding): Promise<void> {
   const [field, lists] = [newField.peek(), adding.lists.peek()];
   if (field === null || lists.some(({ read, failure, job }) => !(read || failure || job?.status === 'cancelled')))
@@ -38,6 +41,7 @@ export async function finishField(explorer: Explorer, adding: Adding): Promise<v
     return open.length > 0 || found.some(({ paper }) => paper.status === 'full' || paper.counts.citations > 0);
   });
   if (filled.length === 0) {
+    if (field.isNamed) return;
     newField.value = null;
     adding.discard();
     await workspacesApi.remove(name);

@@ -1,6 +1,6 @@
 /** Something that is asked for over the network: the last good value stays while the next one is awaited or has failed. */
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { ApiError } from '../api/request.ts';
+import { type ApiError, asApiError } from '../api/request.ts';
 
 export interface Loadable<T> {
   readonly status: 'idle' | 'loading' | 'ready' | 'failed';
@@ -8,22 +8,15 @@ export interface Loadable<T> {
   readonly error: ApiError | null;
 }
 
-export interface Loader<T> {
-  readonly state: ReadonlySignal<Loadable<T>>;
-  /** Asks when the key is new; the answer to an older key is thrown away. `force` asks again after a failure. */
-  load(key: string, ask: (signal: AbortSignal) => Promise<T>, force?: boolean): void;
-  /** Forgets the value: there is nothing to show. */
-  clear(): void;
-}
-
 const nothing = { status: 'idle', value: null, error: null } as const;
 
-export function createLoader<T>(): Loader<T> {
+export function createLoader<T>() {
   const state = signal<Loadable<T>>(nothing);
   let current: { readonly key: string; readonly abort: AbortController } | null = null;
   return {
-    state,
-    load(key, ask, force = false) {
+    state: state as ReadonlySignal<Loadable<T>>,
+    /** Asks when the key is new; the answer to an older key is thrown away. `force` asks again after a failure. */
+    load(key: string, ask: (signal: AbortSignal) => Promise<T>, force = false): void {
       if (current?.key === key && !force) return;
       current?.abort.abort();
       const own = { key, abort: new AbortController() };
@@ -39,14 +32,11 @@ export function createLoader<T>(): Loader<T> {
         },
       );
     },
-    clear() {
+    /** Forgets the value: there is nothing to show. */
+    clear(): void {
       current?.abort.abort();
       current = null;
       state.value = nothing;
     },
   };
-}
-
-export function asApiError(error: unknown): ApiError {
-  return error instanceof ApiError ? error : new ApiError('internal', String(error));
 }

@@ -2,7 +2,6 @@
 import { signal } from '@preact/signals';
 import type { NewList } from '../api/adding-client.ts';
 import { type Workspace, workspacesApi } from '../api/workspaces-client.ts';
-import type { Explorer } from './explorer.ts';
 
 export interface JustAdded {
   readonly given: NewList;
@@ -13,7 +12,7 @@ export interface JustAdded {
   readonly name: string;
 }
 
-/** A paper or topic whose answer was shown at once, so that no panel of its own can offer the workspace. */
+/** The paper or topic that was just added and answered. The offer of a workspace for it is shown above that answer. */
 export const justAdded = signal<JustAdded | null>(null);
 
 /** The first words of a title, as the name of a workspace. */
@@ -33,9 +32,4 @@ export async function freeName(title: string): Promise<string> {
 
 export async function createOwnWorkspace(title: string): Promise<Workspace> {
   return workspacesApi.create(await freeName(title));
-}
-
-export async function hasOnlyDemo({ api }: Explorer): Promise<boolean> {
-  const [lists, demo] = await Promise.all([api.lists(), api.demoLists()]);
-  return lists.length > 0 && lists.every(({ id }) => demo.includes(id));
 }

@@ -1,7 +1,7 @@
 /** Jobs that a button starts. They are kept here, so that progress and result outlast the panel that shows the button. */
 import { signal } from '@preact/signals';
 import { createAddingApi, isOver, type RunningJob } from '../api/adding-client.ts';
-import { ApiError } from '../api/request.ts';
+import { ApiError, asApiError } from '../api/request.ts';
 
 export interface JobRequest {
   readonly path: string;
@@ -35,7 +35,7 @@ export async function runJob(request: JobRequest): Promise<boolean> {
     if (ended.problem !== null) show(ended, new ApiError('internal', ended.problem));
     return ended.status === 'done';
   } catch (error) {
-    show(null, error instanceof ApiError ? error : new ApiError('internal', String(error)));
+    show(null, asApiError(error));
     return false;
   }
 }

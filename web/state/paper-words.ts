@@ -1,10 +1,11 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
 import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { distinctBy } from '../../graph/model/arrays.ts';
 import { surname } from '../../graph/model/name-parts.ts';
 import { nameInTitle } from '../../graph/model/paper-label.ts';
 import { identifierLinks, webAddress } from '../../graph/model/paper-links.ts';
 import { allOf, counted, plural } from '../../graph/model/phrasing.ts';
-import type { Paper, PaperDetails, Plan } from '../api/client.ts';
+import type { Entry, ListWithEntries, Paper, PaperDetails, Plan } from '../api/client.ts';
 
 /** The short name where there is one, else the title. */
 export function calledName({ shortName, title, id }: Pick<Paper, 'shortName' | 'title' | 'id'>): string {
@@ -63,13 +64,24 @@ export function factsLine({
   return [retracted === true ? 'Retracted' : '', ...facts].filter(Boolean).join(' · ');
 }
 
-export { identifierLinks, type OutsideLink, webAddress } from '../../graph/model/paper-links.ts';
-
 /** Addresses of the text, best first, without those that its identifiers lead to anyway. */
 export function readingAddresses({ read = [], url, identifiers }: Pick<PaperDetails, 'read' | 'url' | 'identifiers'>) {
   const known = new Set(identifierLinks(identifiers).map(({ href }) => href.toLowerCase()));
   const addresses = [...read, url].flatMap((address) => webAddress(address) ?? []);
   return [...new Set(addresses)].filter((address) => !known.has(address.toLowerCase()));
+}
+
+/** Every paper that a line of a list means. */
+export function papersOfEntry({ paper, papers }: Pick<Entry, 'paper' | 'papers'>): readonly Paper[] {
+  return papers ?? (paper === undefined ? [] : [paper]);
+}
+
+/** The papers of some reading lists, each once. */
+export function papersIn(lists: readonly ListWithEntries[]): Paper[] {
+  return distinctBy(
+    lists.flatMap(({ items }) => items.flatMap(papersOfEntry)),
+    ({ id }) => id,
+  );
 }
 
 type Known = Pick<PaperDetails, 'counts' | 'referencesStatus' | 'reportedReferenceCount'>;

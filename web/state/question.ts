@@ -3,21 +3,19 @@
  * `views/`, and `views/views.ts` lists them.
  */
 import type { Api, Paper, SaidQuestion } from '../api/client.ts';
+import type { Query } from '../api/request.ts';
 
 /** What is asked, as plain data: two questions that print the same address are the same. */
 export interface Question {
   readonly ask: string;
 }
 
-/** Names and values of an address, in the order in which they stand there. */
-export type AddressParts = readonly (readonly [name: string, value: string | number])[];
-
 export interface Kind<Q extends Question = Question, A = unknown> {
   readonly ask: Q['ask'];
   /** The question of an address, or null when the address asks something else. What does not fit is left out. */
   fromAddress(query: URLSearchParams): Q | null;
   /** Only what differs from an ordinary question of this kind. */
-  toAddress(question: Q): AddressParts;
+  toAddress(question: Q): Query;
   load(api: Api, question: Q, abort: AbortSignal): Promise<A>;
   /** The question in words, for the heading, the window's title and the way back. */
   title(question: Q, answer: A): string;

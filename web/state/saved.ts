@@ -1,8 +1,7 @@
-/** The reader's collections, and changes to what the library keeps. A change that fails waits to be tried again. */
+/** The reader's collections, and the queue of changes to collections, notes and plans. A failed change is kept for another try. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { ApiError } from '../api/request.ts';
-import type { CollectionSummary, SavedApi } from '../api/saved-client.ts';
-import { asApiError } from './loadable.ts';
+import { type ApiError, asApiError } from '../api/request.ts';
+import { type CollectionSummary, savedApi } from '../api/saved-client.ts';
 
 type Change = () => Promise<unknown>;
 
@@ -17,7 +16,7 @@ export interface Saved {
   change(change: Change): Promise<void>;
 }
 
-export function createSaved(api: SavedApi): Saved {
+export function createSaved(): Saved {
   const collections = signal<readonly CollectionSummary[]>([]);
   const failed: Saved['failed'] = signal([]);
   let queue: Promise<unknown> = Promise.resolve();
@@ -27,7 +26,7 @@ export function createSaved(api: SavedApi): Saved {
     failed,
     async load() {
       // The answer reports a server that is gone; a server without the library has no collections.
-      collections.value = await api.collections().catch(() => collections.peek());
+      collections.value = await savedApi.collections().catch(() => collections.peek());
     },
     async change(change) {
       queue = queue.then(change).catch((error: unknown) => {

@@ -11,6 +11,11 @@ export function isSystemId(id: string): boolean {
   return id.startsWith(prefix);
 }
 
+/** Leaves out the ids of systems, which have no BibTeX and cannot be selected. */
+export function paperIds(ids: readonly string[]): string[] {
+  return ids.filter((id) => !isSystemId(id));
+}
+
 /** What is known of a system, in the shape of a paper's details. */
 export function systemDetails(system: Paper): PaperDetails {
   return {

@@ -2,10 +2,10 @@
 import { signal } from '@preact/signals';
 import { createAddingApi, type JobReport, type NewList, type RunningJob } from '../api/adding-client.ts';
 import type { SaidQuestion } from '../api/client.ts';
-import { ApiError, besidePage } from '../api/request.ts';
+import { ApiError, asApiError, besidePage } from '../api/request.ts';
 import { type Workspace, workspacesApi } from '../api/workspaces-client.ts';
 import type { Explorer } from './explorer.ts';
-import { createOwnWorkspace, hasOnlyDemo, justAdded, proposedWorkspace } from './own-workspace.ts';
+import { createOwnWorkspace, justAdded, proposedWorkspace } from './own-workspace.ts';
 
 export interface WantedTopic {
   /** Empty while the reader has still to name it. */
@@ -37,8 +37,8 @@ export async function fetchTopic(explorer: Explorer, wanted: WantedTopic): Promi
   topicFetch.value = { ...wanted, isRunning: true, job: null, error: null };
   let own: { workspace: Workspace; isNew: boolean } | null = null;
   try {
-    if (await hasOnlyDemo(explorer)) own = await workspaceFor(wanted.words.replace(/\s*\(.*/, ''));
-    const api = createAddingApi(undefined, () => own?.workspace.path);
+    if ((await explorer.api.contents()).isOnlyDemo) own = await workspaceFor(wanted.words.replace(/\s*\(.*/, ''));
+    const api = createAddingApi(() => own?.workspace.path);
     const given: NewList = { name: wanted.words, text: `topic: ${wanted.words}` };
     const started = await api.add(given);
     show({ job: started, stop: () => void api.stop(started.id).catch(() => {}) });
@@ -54,7 +54,7 @@ export async function fetchTopic(explorer: Explorer, wanted: WantedTopic): Promi
   } catch (error) {
     // If the server is gone, the failure below says so.
     if (own?.isNew === true) await workspacesApi.remove(own.workspace.name).catch(() => {});
-    show({ isRunning: false, error: error instanceof ApiError ? error : new ApiError('internal', String(error)) });
+    show({ isRunning: false, error: asApiError(error) });
   }
 }
 

@@ -8,10 +8,9 @@ import { useExplorer } from '../state/context.ts';
 import { lastPlan } from '../state/last-visit.ts';
 
 export function Welcome() {
-  const { api, state, lists, stats, adding } = useExplorer();
-  const [demo] = useLoaded(JSON.stringify(lists.value.map(({ id }) => id)), (abort) => api.demoLists(abort));
+  const { state, isOnlyDemo, stats, adding } = useExplorer();
   if (state.value.question.ask !== 'field' || adding.value !== null) return null;
-  const isDemo = lists.value.length > 0 && lists.value.every(({ id }) => demo.value.value?.includes(id));
+  const isDemo = isOnlyDemo.value;
   return (
     <>
       {(isDemo || stats.value?.papers === 0) && (

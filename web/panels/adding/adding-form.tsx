@@ -8,9 +8,7 @@ import type { NewList } from '../../api/adding-client.ts';
 import type { Adding } from '../../state/adding.ts';
 import { useExplorer } from '../../state/context.ts';
 import { addsToDemo, finishField, newField } from '../../state/first-field.ts';
-import { hasOnlyDemo } from '../../state/own-workspace.ts';
 import { fetchTopic } from '../../state/topic-fetch.ts';
-import { useLoaded } from '../use-loaded.ts';
 import { useZotero } from '../zotero.tsx';
 import { droppedFiles } from './dropped-files.ts';
 import { fileLists, givenList, namesOnePaper, needsName, proposedName } from './given-lists.ts';
@@ -27,7 +25,6 @@ export function AddingForm({ adding, text }: Props) {
   const pasted = useSignal(text);
   const name = useSignal('');
   const failure = useSignal<string | null>(null);
-  const [isDemo] = useLoaded('demo', () => hasOnlyDemo(explorer));
   useEffect(() => {
     if (text === '') return;
     pasted.value = text;
@@ -101,7 +98,7 @@ export function AddingForm({ adding, text }: Props) {
           />
         </label>
       )}
-      {isDemo.value.value === true && newField.value === null && (
+      {explorer.isOnlyDemo.value && newField.value === null && (
         <label class="adding-demo">
           <input
             type="checkbox"

@@ -21,23 +21,19 @@ let store: Adding | null = null;
 
 /** Begins with the first list and lasts as long as the page. */
 function addingOf(explorer: Explorer): Adding {
-  const [{ actions }, api] = [explorer, firstFieldApi(explorer)];
-  store ??= createAdding({
-    api,
-    list: api.list,
-    onShow: (list, paper) => {
-      if (newField.peek() !== null) return;
-      if (paper !== null) {
-        actions.ask(stemmaOf([paper], { way: 'both' }));
-        const added = store!.lists.peek().at(-1)!;
-        justAdded.value = { ...movableOf(added)!, name: fieldName([added]) };
-      } else if (list !== null) {
-        actions.ask(listOf({ readingList: list }));
-        // What was added stays beside the picture until it is closed.
-        actions.openAdding();
-      }
-      actions.refresh();
-    },
+  const { actions } = explorer;
+  store ??= createAdding(firstFieldApi(explorer), (list, paper) => {
+    if (newField.peek() !== null) return;
+    if (paper !== null) {
+      actions.ask(stemmaOf([paper], { way: 'both' }));
+      const added = store!.lists.peek().at(-1)!;
+      justAdded.value = { ...movableOf(added)!, name: fieldName([added]) };
+    } else if (list !== null) {
+      actions.ask(listOf({ readingList: list }));
+      // What was added stays beside the picture until it is closed.
+      actions.openAdding();
+    }
+    actions.refresh();
   });
   return store;
 }
@@ -81,7 +77,7 @@ export function AddingPanel() {
       <h2 id="adding-title" ref={heading} tabIndex={-1}>
         {headingOf(lists)}
       </h2>
-      {adding.tokenAsked.value !== null && <TokenForm onToken={adding.giveToken} why={adding.tokenAsked.value} />}
+      {adding.tokenAsked.value !== null && <TokenForm onToken={adding.resume} why={adding.tokenAsked.value} />}
       {lists.length === 0 || isGiving.value ? (
         <AddingForm adding={adding} text={text} />
       ) : (

@@ -1,13 +1,14 @@
 /** A line whose paper is not sure: its candidates, and a search for others. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { messageOf } from '../../../graph/model/errors.ts';
 import type { Candidate, Decision } from '../../api/adding-client.ts';
 import type { Entry, Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
 import { authorsLine, calledName } from '../../state/paper-words.ts';
 import { entryReason } from '../lists/entry-words.ts';
+import { useTypedText } from '../typing.ts';
 import { useLoaded } from '../use-loaded.ts';
+import { Problem, useWork } from '../use-work.tsx';
 
 type Settle = (entry: Entry, decision: Omit<Decision, 'key'>, said: string) => Promise<void>;
 
@@ -25,23 +26,11 @@ const probable = 0.8;
 
 export function OpenLine({ entry, candidates, onSettle, onReject }: Props) {
   const isSearching = useSignal(false);
-  const isBusy = useSignal(false);
-  const failure = useSignal<string | null>(null);
-  const settle = async (decision: Omit<Decision, 'key'>, said: string) => {
-    // A disabled button would lose the focus.
-    if (isBusy.peek()) return;
-    isBusy.value = true;
-    failure.value = null;
-    try {
-      await onSettle(entry, decision, said);
-    } catch (error) {
-      failure.value = messageOf(error);
-    }
-    isBusy.value = false;
-  };
+  const { isBusy, failure, run } = useWork();
+  const settle = (decision: Omit<Decision, 'key'>, said: string) => run(() => onSettle(entry, decision, said));
   const means = (id: string, title: string) => void settle({ papers: [id] }, `Matched: ${title}.`);
   return (
-    <div class="open-line" data-key={entry.key} aria-busy={isBusy.value}>
+    <div class="open-line" data-key={entry.key} aria-busy={isBusy}>
       <p>
         <span class="muted">Line {entry.line}:</span> <strong dir="auto">{entry.text}</strong>
       </p>
@@ -53,7 +42,7 @@ export function OpenLine({ entry, candidates, onSettle, onReject }: Props) {
             <button
               type="button"
               class={`button${at === 0 && candidate.similarity >= probable ? ' is-main' : ''}`}
-              aria-disabled={isBusy.value}
+              aria-disabled={isBusy}
               aria-label={`That is it: ${candidate.title}`}
               onClick={() => means(candidate.id, candidate.title)}
             >
@@ -85,11 +74,7 @@ export function OpenLine({ entry, candidates, onSettle, onReject }: Props) {
           </button>
         )}
       </div>
-      {failure.value !== null && (
-        <p class="failure" role="alert">
-          {failure.value}
-        </p>
-      )}
+      <Problem error={failure} />
     </div>
   );
 }
@@ -128,17 +113,11 @@ function PaperSearch({ start, onChoose }: SearchProps) {
   const { api } = useExplorer();
   const field = useRef<HTMLInputElement>(null);
   const typed = useSignal(start);
-  const query = useSignal(start.trim());
-  const [found] = useLoaded(query.value === '' ? null : query.value, (signal) => api.search(query.peek(), 5, signal));
+  const query = useTypedText(typed.value, pause);
+  const [found] = useLoaded(query || null, (signal) => api.search(query, 5, signal));
   useEffect(() => field.current?.select(), []);
-  useEffect(() => {
-    const timer = setTimeout(() => {
-      query.value = typed.value.trim();
-    }, pause);
-    return () => clearTimeout(timer);
-  }, [typed.value]);
   const { status, value } = found.value;
-  const papers: readonly Paper[] = query.value === '' ? [] : (value ?? []);
+  const papers: readonly Paper[] = query === '' ? [] : (value ?? []);
   const isIdentifier = identifier.test(typed.value.trim());
   return (
     <div class="paper-search">

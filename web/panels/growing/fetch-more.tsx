@@ -7,13 +7,14 @@ import {
   referencesHere,
 } from '../../../graph/model/coverage.ts';
 import type { Paper } from '../../api/client.ts';
+import { paperPath } from '../../api/request.ts';
 import { jobOf } from '../../state/page-jobs.ts';
 import { JobButton } from './job-button.tsx';
 
 const citersAtOnce = 100;
 
 export function FetchCiters({ paper }: { readonly paper: Paper }) {
-  const request = { path: pathOf(paper), body: { citations: citersAtOnce } };
+  const request = { path: paperPath(paper.id, '/expand'), body: { citations: citersAtOnce } };
   return (
     <JobButton label="Fetch more" request={request} isOffered={lacksCiters(paper)} result={added}>
       {citersHere(paper)}
@@ -23,17 +24,13 @@ export function FetchCiters({ paper }: { readonly paper: Paper }) {
 
 /** Takes no room for a paper whose references were there from the start. */
 export function FetchReferences({ paper, known }: { readonly paper: Paper; readonly known?: string }) {
-  const request = { path: pathOf(paper), body: { references: true } };
+  const request = { path: paperPath(paper.id, '/expand'), body: { references: true } };
   if (!lacksReferences(paper) && jobOf(request).job === null) return null;
   return (
     <JobButton label="Fetch references" request={request} isOffered={lacksReferences(paper)} result={added}>
       {known ?? referencesHere(paper)}
     </JobButton>
   );
-}
-
-function pathOf({ id }: Paper): string {
-  return `/api/papers/${encodeURIComponent(id)}/expand`;
 }
 
 function added({ expanded }: { readonly expanded: readonly Parameters<typeof expansionInWords>[0][] }): string {

@@ -1,10 +1,9 @@
 /** Buttons for the whole graph: checking for new citing papers, and adding or removing the demo. */
 import { updateInWords } from '../../../graph/model/coverage.ts';
 import { describePaper, labelOf } from '../../../graph/model/paper-label.ts';
-import { createAddingApi } from '../../api/adding-client.ts';
 import type { Paper } from '../../api/client.ts';
 import { useExplorer } from '../../state/context.ts';
-import { useLoaded } from '../use-loaded.ts';
+import { Open } from '../links.tsx';
 import { JobButton } from './job-button.tsx';
 
 type PaperName = Pick<Paper, 'id' | 'title' | 'authors' | 'year'>;
@@ -17,9 +16,8 @@ const removalWarning =
   "This removes the demo's papers and what you fetched around them. Papers on your own lists stay.";
 
 export function FieldJobs() {
-  const { lists } = useExplorer();
-  const [demo] = useLoaded(JSON.stringify(lists.value.map(({ id }) => id)), createAddingApi().hasDemo);
-  const hasDemo = demo.value.value;
+  const { lists, demo } = useExplorer();
+  const hasDemo = demo.value?.present ?? null;
   // A server without the library cannot change the graph.
   if (hasDemo === null) return null;
   return (
@@ -43,16 +41,13 @@ export function FieldJobs() {
 }
 
 function NewPapers({ report }: { readonly report: UpdateReport }) {
-  const { actions } = useExplorer();
   return (
     <>
       <p>{updateInWords(report)}</p>
       <ul class="new-papers">
         {report.newPapers.map((paper) => (
           <li key={paper.id}>
-            <button type="button" class="link-button" dir="auto" onClick={() => actions.openPaper(paper.id)}>
-              {describePaper(paper)}
-            </button>
+            <Open id={paper.id}>{describePaper(paper)}</Open>
             <p class="muted" dir="auto">
               cites {paper.cites.map(labelOf).join(', ')}
             </p>

@@ -1,8 +1,7 @@
 /** A button that starts a job on the server, with its progress and then its result. The page reloads its answers afterwards. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { JobReport } from '../../api/adding-client.ts';
-import { keepToken } from '../../api/token.ts';
+import type { JobReport, RunningJob } from '../../api/adding-client.ts';
 import { doneShare } from '../../state/added-lines.ts';
 import { useExplorer } from '../../state/context.ts';
 import { type JobRequest, jobOf, runJob, stopJob } from '../../state/page-jobs.ts';
@@ -30,10 +29,6 @@ export function JobButton<Report>({ label, request, isOffered = true, warning, r
     setAsking(false);
     if (!isRunning && (await runJob(request))) actions.refresh();
   };
-  const retryWith = (token: string) => {
-    keepToken(token);
-    void start();
-  };
   return (
     <div class="job">
       <p>
@@ -54,22 +49,27 @@ export function JobButton<Report>({ label, request, isOffered = true, warning, r
           {warning}
         </ChangeForm>
       )}
-      {isRunning && (
-        <p class="job-progress">
-          <progress value={job === null ? 0 : doneShare(job)} max={1} aria-label={label} />
-          <button type="button" class="link-button" onClick={() => job !== null && stopJob(job)}>
-            Stop
-          </button>
-        </p>
-      )}
+      {isRunning && <JobProgress job={job} label={label} stop={() => job !== null && stopJob(job)} />}
       <div aria-live="polite">
         {job?.status === 'done' && <Gaps report={job.report as Partial<JobReport>} />}
         {job?.status === 'done' && result?.(job.report as Report)}
         {job?.status === 'cancelled' && 'Stopped.'}
         {error !== null && error.code !== 'unauthorized' && <p class="failure">{error.message}</p>}
       </div>
-      {error?.code === 'unauthorized' && <TokenForm why={error.message} onToken={retryWith} />}
+      {error?.code === 'unauthorized' && <TokenForm why={error.message} onToken={start} />}
     </div>
+  );
+}
+
+/** `job` is null until the server has taken it. */
+export function JobProgress({ job, label, stop }: { job: RunningJob | null; label: string; stop(): void }) {
+  return (
+    <p class="job-progress">
+      <progress value={job === null ? 0 : doneShare(job)} max={1} aria-label={label} />
+      <button type="button" class="link-button" onClick={stop}>
+        Stop
+      </button>
+    </p>
   );
 }
 

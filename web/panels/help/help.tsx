@@ -1,19 +1,12 @@
 /** What the keys do, in a dialog that `?` opens from anywhere but a field that takes text. */
-import { useEffect, useRef } from 'preact/hooks';
-import { takesText } from '../takes-text.ts';
+import { useRef } from 'preact/hooks';
+import { useShortcut } from '../typing.ts';
 import { keyGroups } from './keys.ts';
 
 export function Help() {
   const dialog = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key !== '?' || event.ctrlKey || event.metaKey || event.altKey || takesText(event.target)) return;
-      event.preventDefault();
-      dialog.current?.showModal();
-    };
-    addEventListener('keydown', onKeyDown);
-    return () => removeEventListener('keydown', onKeyDown);
-  }, []);
+  const open = (): void => dialog.current?.showModal();
+  useShortcut('?', open);
   return (
     <>
       <button
@@ -21,7 +14,7 @@ export function Help() {
         class="icon-button help-button"
         aria-label="Help and keys"
         title="Help and keys ( ? )"
-        onClick={() => dialog.current?.showModal()}
+        onClick={open}
       >
         ?
       </button>

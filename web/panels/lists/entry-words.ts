@@ -1,15 +1,11 @@
 /** What became of the lines of a reading list, in words, and which of them a reader wants to see. Pure. */
 
 import { groupBy } from '../../../graph/model/group-by.ts';
-import { foundInWords } from '../../../graph/model/reading-list.ts';
+import { type EntryStatus, foundInWords, unmatchedReasons } from '../../../graph/model/reading-list.ts';
 import type { Entry, ListSummary, ListWithEntries } from '../../api/client.ts';
 import { sectionName } from '../../state/belonging.ts';
 
-export type EntryStatus = Entry['status'];
-
-export const statuses: readonly EntryStatus[] = ['matched', 'ambiguous', 'unresolved', 'not-a-paper'];
-
-export const statusWords: Readonly<Record<EntryStatus, string>> = {
+const statusWords: Readonly<Record<EntryStatus, string>> = {
   matched: 'found',
   ambiguous: 'unclear',
   unresolved: 'not found',
@@ -26,12 +22,7 @@ export function entryStatus({ status, kind, decidedBy }: Pick<Entry, 'status' | 
 }
 
 const reasons: Readonly<Record<string, string>> = {
-  'nothing-similar': 'no similar title was found',
-  'nothing-sure': 'only distantly similar titles are known',
-  'similar-title': 'a similar title is known; is it meant?',
-  'short-name': 'the name means several papers',
-  'unknown-identifier': 'this identifier was not found',
-  'no-title': 'the line gives no title',
+  ...unmatchedReasons,
   'earlier-version': 'an earlier version of Stemma matched it',
   'known-link': 'its link is known to lead to this paper',
   identifier: 'its link carries the paper’s identifier',
@@ -48,11 +39,6 @@ export function entryReason(entry: Pick<Entry, 'status' | 'kind' | 'kindReason' 
   return known ?? rule ?? 'not known on this machine';
 }
 
-/** Every paper that an entry means. */
-export function papersOf({ paper, papers }: Pick<Entry, 'paper' | 'papers'>) {
-  return papers ?? (paper === undefined ? [] : [paper]);
-}
-
 /** "26 of 41 papers and books found, 15 to review; 44 other entries kept". */
 export function listSummaryLine(list: Omit<ListSummary, 'id' | 'title' | 'url'>): string {
   const found = foundInWords(list);
@@ -60,12 +46,6 @@ export function listSummaryLine(list: Omit<ListSummary, 'id' | 'title' | 'url'>)
   const need = open === 0 ? '' : `, ${open} to review`;
   const others = list.notAPaper === 1 ? 'entry' : 'entries';
   return `${found}${need}${list.notAPaper === 0 ? '' : `; ${list.notAPaper} other ${others} kept`}`;
-}
-
-export function countByStatus(entries: readonly Entry[]): ReadonlyMap<EntryStatus, number> {
-  const counts = new Map<EntryStatus, number>(statuses.map((status) => [status, 0]));
-  for (const { status } of entries) counts.set(status, counts.get(status)! + 1);
-  return counts;
 }
 
 export interface Section {

@@ -1,27 +1,19 @@
 /** A reading list line by line: what was found, what needs the reader, and why. Nothing of a list is left out. */
 
 import { type Signal, useSignal } from '@preact/signals';
+import { tally } from '../../../graph/model/group-by.ts';
+import { webAddress } from '../../../graph/model/paper-links.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
+import { type EntryStatus, entryStatuses } from '../../../graph/model/reading-list.ts';
 import type { Entry, ListWithEntries } from '../../api/client.ts';
 import { listOf } from '../../questions/list.ts';
 import { planOf } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
-import { webAddress } from '../../state/paper-words.ts';
+import { papersOfEntry } from '../../state/paper-words.ts';
 import { Choice } from '../choice.tsx';
-import { Ask } from '../links.tsx';
+import { Ask, Open, Outside } from '../links.tsx';
 import { PaperButton } from '../paper-button.tsx';
-import {
-  choiceWords,
-  countByStatus,
-  type EntryStatus,
-  entryReason,
-  entryStatus,
-  listSummaryLine,
-  papersOf,
-  type Section,
-  sectionsOf,
-  statuses,
-} from './entry-words.ts';
+import { choiceWords, entryReason, entryStatus, listSummaryLine, type Section, sectionsOf } from './entry-words.ts';
 
 export function ReadingList({ list, hasLines }: { readonly list: ListWithEntries; readonly hasLines: boolean }) {
   const status = useSignal<EntryStatus | null>(null);
@@ -75,8 +67,8 @@ interface StatusProps {
 }
 
 function StatusChoice({ entries, status }: StatusProps) {
-  const counts = countByStatus(entries);
-  const choices = [null, ...statuses.filter((each) => counts.get(each) !== 0)];
+  const counts = tally(entries.map((entry) => entry.status));
+  const choices = [null, ...entryStatuses.filter((each) => counts.has(each))];
   return (
     <fieldset class="chips">
       <legend class="unseen">Lines shown</legend>
@@ -111,7 +103,7 @@ function OneSection({ section: { name, entries } }: { readonly section: Section 
 }
 
 function OneEntry({ entry }: { readonly entry: Entry }) {
-  const papers = papersOf(entry);
+  const papers = papersOfEntry(entry);
   const candidates = entry.evidence?.candidates ?? [];
   const isOpen = entry.status === 'ambiguous' || entry.status === 'unresolved';
   return (
@@ -128,31 +120,17 @@ function OneEntry({ entry }: { readonly entry: Entry }) {
           <summary>{candidates.length === 1 ? 'The nearest title' : `The ${candidates.length} nearest titles`}</summary>
           <ul class="candidates">
             {candidates.map(({ id, title, score }) => (
-              <Candidate key={id} id={id} title={title} score={score} />
+              <li key={id}>
+                <Open class="paper-button" id={id}>
+                  {title}
+                </Open>{' '}
+                <span class="muted">{Math.round(score * 100)} % alike</span>
+              </li>
             ))}
           </ul>
         </details>
       )}
       {papers.length === 0 && <EntryLinks entry={entry} />}
-    </li>
-  );
-}
-
-interface CandidateProps {
-  readonly id: string;
-  readonly title: string;
-  /** Likeness of the titles in [0, 1]. */
-  readonly score: number;
-}
-
-function Candidate({ id, title, score }: CandidateProps) {
-  const { actions } = useExplorer();
-  return (
-    <li>
-      <button type="button" class="paper-button" dir="auto" onClick={() => actions.openPaper(id)}>
-        {title}
-      </button>{' '}
-      <span class="muted">{Math.round(score * 100)} % alike</span>
     </li>
   );
 }
@@ -163,14 +141,11 @@ export function EntryLinks({ entry: { links } }: { readonly entry: Pick<Entry, '
   return (
     <span class="entry-links">
       {shown.map(({ url, role, text }) => (
-        <a key={url} href={url} rel="noreferrer" target="_blank" dir="auto" title={url}>
-          {role === 'other' || role === 'companion' ? text || hostOf(url) : `${role}: ${text || hostOf(url)}`}
-        </a>
+        <Outside key={url} url={url}>
+          {role !== 'other' && role !== 'companion' && `${role}: `}
+          {text || new URL(url).host}
+        </Outside>
       ))}
     </span>
   );
-}
-
-function hostOf(url: string): string {
-  return new URL(url).host;
 }

@@ -5,73 +5,55 @@ import { stemmaOf } from '../../questions/stemma.ts';
 import { useExplorer } from '../../state/context.ts';
 import { calledName, referencesKnown, saidBy } from '../../state/paper-words.ts';
 import { FetchCiters, FetchReferences } from '../growing/fetch-more.tsx';
+import { Ask } from '../links.tsx';
 import { ClusterDot } from '../papers/cluster-dot.tsx';
 import { type Quoted, QuoteLink } from './pdf-links.tsx';
 
 export function Leans({ details }: { readonly details: PaperDetails }) {
-  const { leans } = useExplorer();
   return (
     <>
-      <OneWay
-        title="What it builds on"
-        line="older"
-        id={details.id}
-        count={details.counts.references}
-        coverage={<FetchReferences paper={details} known={`${referencesKnown(details)}.`} />}
-        papers={leans.value?.references ?? []}
-        question={stemmaOf([details.id], { way: 'up' })}
-      />
-      <OneWay
-        title="What builds on it"
-        line="newer"
-        id={details.id}
-        count={details.counts.citations}
-        coverage={<FetchCiters paper={details} />}
-        papers={leans.value?.citations ?? []}
-        question={stemmaOf([details.id])}
-      />
+      <OneWay details={details} side="references">
+        <FetchReferences paper={details} known={`${referencesKnown(details)}.`} />
+      </OneWay>
+      <OneWay details={details} side="citations">
+        <FetchCiters paper={details} />
+      </OneWay>
     </>
   );
 }
 
+/** `line` is how the picture draws the lines to these papers. */
+const sides = {
+  references: { title: 'What it builds on', line: 'older', way: 'up' },
+  citations: { title: 'What builds on it', line: 'newer', way: 'down' },
+} as const;
+
 interface OneWayProps {
-  /** Of the open paper. */
-  readonly id: string;
-  readonly title: string;
-  /** How the picture draws the lines to these papers. */
-  readonly line: 'older' | 'newer';
-  readonly count: number;
-  readonly coverage: ComponentChildren;
-  readonly papers: readonly Neighbour[];
-  readonly question: ReturnType<typeof stemmaOf>;
+  readonly details: PaperDetails;
+  readonly side: keyof typeof sides;
+  /** Says how many of these papers the graph holds. */
+  readonly children: ComponentChildren;
 }
 
-function OneWay({ id, title, line, count, coverage, papers, question }: OneWayProps) {
-  const { actions } = useExplorer();
+function OneWay({ details: { id, counts }, side, children }: OneWayProps) {
+  const { leans } = useExplorer();
+  const { title, line, way } = sides[side];
+  const endsOf = (other: string) => (way === 'up' ? { citing: id, cited: other } : { citing: other, cited: id });
   return (
     <section>
       <h3 class="lean-title">
         <span class={`line-sample is-${line}`} aria-hidden="true" />
         {title}
-        {count > 0 && (
-          <button
-            type="button"
-            class="link-button"
-            aria-label={`${title}: all ${count}`}
-            onClick={() => actions.ask(question)}
-          >
-            All {count}
-          </button>
+        {counts[side] > 0 && (
+          <Ask aria-label={`${title}: all ${counts[side]}`} to={stemmaOf([id], { way })}>
+            All {counts[side]}
+          </Ask>
         )}
       </h3>
-      {coverage}
+      {children}
       <ul>
-        {papers.map((paper) => (
-          <Lean
-            key={paper.id}
-            paper={paper}
-            ends={line === 'older' ? { citing: id, cited: paper.id } : { citing: paper.id, cited: id }}
-          />
+        {leans.value?.[side].map((paper) => (
+          <Lean key={paper.id} paper={paper} ends={endsOf(paper.id)} />
         ))}
       </ul>
     </section>

@@ -1,9 +1,10 @@
 /** What the reader does with the open paper (open it, mark it, save it, cite it), and what can be asked about it. */
 
+import { identifierLinks } from '../../../graph/model/paper-links.ts';
 import type { PaperDetails } from '../../api/client.ts';
 import { networkOf, withExpanded } from '../../questions/network.ts';
 import { useExplorer } from '../../state/context.ts';
-import { identifierLinks, readingAddresses } from '../../state/paper-words.ts';
+import { readingAddresses } from '../../state/paper-words.ts';
 import { isSystemId } from '../../state/system-id.ts';
 import { CopyBibtex, Download } from '../copy-bibtex.tsx';
 import { Ask, Outside } from '../links.tsx';

@@ -1,13 +1,13 @@
 /** Links into the PDFs that were ingested, and the button that fetches a paper's PDF. */
 import type { Citation } from '../../../graph/model/citation.ts';
 import type { PaperDetails } from '../../api/client.ts';
-import { besidePage } from '../../api/request.ts';
+import { besidePage, paperPath } from '../../api/request.ts';
 import { jobOf } from '../../state/page-jobs.ts';
 import { JobButton } from '../growing/job-button.tsx';
 
 export type Quoted = Pick<Citation, 'citing' | 'cited' | 'quote'>;
 
-const pdfPath = (id: string) => `/api/papers/${encodeURIComponent(id)}/pdf`;
+const pdfPath = (id: string) => paperPath(id, '/pdf');
 
 /** Undefined when no PDF of the paper was ingested. */
 export function ownPdfUrl({ id, versions = [] }: PaperDetails): string | undefined {

@@ -1,7 +1,8 @@
 /** For those who doubt or look further: identifiers, and the work as each source describes it. */
 
+import { identifierLinks, webAddress } from '../../../graph/model/paper-links.ts';
 import type { PaperDetails } from '../../api/client.ts';
-import { identifierLinks, readingAddresses, referencesKnown, webAddress } from '../../state/paper-words.ts';
+import { readingAddresses, referencesKnown } from '../../state/paper-words.ts';
 import { Outside } from '../links.tsx';
 
 export function Record({ details }: { readonly details: PaperDetails }) {

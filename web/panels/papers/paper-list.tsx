@@ -39,7 +39,7 @@ export function PaperList({ papers, label }: { readonly papers: readonly ListedP
   const explorer = useExplorer();
   const list = useRef<HTMLDivElement>(null);
   const current = useSignal<string | null>(null);
-  // By hand: hundreds of rows need not be drawn anew for one that changes.
+  // Sets the class on the element directly, so that pointing at a paper does not render hundreds of rows again.
   useSignalEffect(() => {
     const row = list.current?.querySelector(`[data-paper="${CSS.escape(explorer.hovered.value ?? '')}"]`);
     row?.classList.add('is-pointed');
@@ -68,7 +68,7 @@ export function PaperList({ papers, label }: { readonly papers: readonly ListedP
       ))}
     </ul>
   );
-  // Home, End and the focus need their rows wherever the list is scrolled.
+  // The first and last block and the one with the focus are always rendered, so that Home, End and Tab reach them.
   const isKept = (at: number): boolean => at === 0 || at === blocks.length - 1 || blocks[at]!.includes(tabStop!);
   return (
     <div ref={list} class="rows">
@@ -79,16 +79,16 @@ export function PaperList({ papers, label }: { readonly papers: readonly ListedP
   );
 }
 
-/** Far from the window it is an empty box of the same height. */
+/** Renders its rows only while it is near the visible part of the list; elsewhere it is an empty box of the same height. */
 function Block({ isKept, draw }: { readonly isKept: boolean; draw(): ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
   const [height, setHeight] = useState<number | null>(blockRows * rowHeight);
   useEffect(() => {
     const observer = new IntersectionObserver(
-      (entries) =>
-        setHeight(
-          entries.at(-1)!.isIntersecting ? null : entries.at(-1)!.boundingClientRect.height || blockRows * rowHeight,
-        ),
+      (entries) => {
+        const { isIntersecting, boundingClientRect } = entries.at(-1)!;
+        setHeight(isIntersecting ? null : boundingClientRect.height || blockRows * rowHeight);
+      },
       { root: box.current!.closest(isPhone() ? '.shell' : '.column'), rootMargin: '100% 0px' },
     );
     observer.observe(box.current!);
@@ -220,9 +220,9 @@ function onListKey(event: KeyboardEvent, { inPane, actions }: Explorer): void {
   event.preventDefault();
 }
 
-/** The answer's own button knows which papers a filter leaves. */
+/** Clicks the answer's "Select all" button if it has one, since that selects only the papers that pass the filter. */
 function selectAll(row: HTMLElement, actions: Explorer['actions']): void {
   const button = row.closest('.answer')!.querySelector<HTMLElement>('.select-all');
-  if (button === null) actions.selectAnswer();
+  if (button === null) actions.addSelected();
   else button.click();
 }

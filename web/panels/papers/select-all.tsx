@@ -2,13 +2,9 @@
 import { useExplorer } from '../../state/context.ts';
 
 export function SelectAll({ ids }: { readonly ids?: readonly string[] }) {
-  const { state, actions } = useExplorer();
+  const { actions } = useExplorer();
   return (
-    <button
-      type="button"
-      class="link-button select-all"
-      onClick={() => (ids === undefined ? actions.selectAnswer() : actions.select([...state.peek().selected, ...ids]))}
-    >
+    <button type="button" class="link-button select-all" onClick={() => actions.addSelected(ids)}>
       Select all
     </button>
   );

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { PaperDetails } from '../../api/client.ts';
-import { keptToken } from '../../api/token.ts';
+import { keptToken } from '../../api/storage.ts';
 import { useExplorer } from '../../state/context.ts';
 
 /** In milliseconds. */

@@ -9,7 +9,7 @@ import { useExplorer } from '../../state/context.ts';
 import { fetchTopic, offerTopic, type WantedTopic } from '../../state/topic-fetch.ts';
 import { namesOnePaper } from '../adding/given-lists.ts';
 import { downloadAnswer } from '../copy-bibtex.tsx';
-import { takesText } from '../takes-text.ts';
+import { useShortcut, useTypedText } from '../typing.ts';
 import { useLoaded } from '../use-loaded.ts';
 import { SuggestionList } from './suggestion-list.tsx';
 import { meantPaper, movedTo, type Suggestion, suggestionsFor } from './suggestions.ts';
@@ -26,13 +26,13 @@ export function SearchBox() {
   const { api, actions, offers } = explorer;
   const input = useRef<HTMLInputElement>(null);
   const typed = useSignal('');
-  const text = useSignal('');
+  const text = useTypedText(typed.value, pause);
   const isOpen = useSignal(false);
   const at = useSignal<number | null>(null);
   /** Enter was pressed before the suggestions for the text came. */
   const isWaiting = useSignal(false);
-  const [loaded, again] = useLoaded(text.value === '' ? null : text.value, async (abort) => {
-    const asked = text.peek();
+  const [loaded, again] = useLoaded(text || null, async (abort) => {
+    const asked = text;
     const [understood, papers] = await Promise.all([
       api.understand(asked, abort),
       asked.length > maxSearch ? [] : api.search(asked, mostPapers, abort),
@@ -42,17 +42,11 @@ export function SearchBox() {
     const found = isMissing ? [...papers, ...(await api.papers([meant], abort))] : papers;
     return { asked, topic: wantedTopic(asked, understood), ...suggestionsFor(asked, understood, found, offers) };
   });
-  useSlash(input);
-  useEffect(() => {
-    const timer = setTimeout(() => {
-      text.value = typed.value.trim();
-    }, pause);
-    return () => clearTimeout(timer);
-  }, [typed.value]);
+  useShortcut('/', () => input.current?.focus());
   const { status, value, error } = loaded.value;
   const isCurrent = value !== null && value.asked === typed.value.trim();
   const suggestions = value?.groups.flatMap((group) => group.suggestions) ?? [];
-  const isShown = isOpen.value && text.value !== '';
+  const isShown = isOpen.value && text !== '';
   // A guess is never run as if it were understood: the reader has to choose.
   const marked = at.value ?? (value?.isGuess === true ? null : 0);
   // The picture shows what is suggested, before it is chosen.
@@ -67,10 +61,12 @@ export function SearchBox() {
     isWaiting.value = false;
     actions.hover(null);
   };
-  const choose = (suggestion: Suggestion) => {
+  const clear = () => {
     close();
     typed.value = '';
-    text.value = '';
+  };
+  const choose = (suggestion: Suggestion) => {
+    clear();
     input.current?.blur();
     if (suggestion.is === 'paper') actions.findPaper(suggestion.paper.id);
     else if (suggestion.is === 'offer') actions.ask(suggestion.offer.question);
@@ -81,16 +77,12 @@ export function SearchBox() {
     }
   };
   const add = () => {
-    close();
-    actions.openAdding(text.peek());
-    typed.value = '';
-    text.value = '';
+    clear();
+    actions.openAdding(text);
   };
   const leaveFor = (act: (topic: WantedTopic) => void) => {
-    close();
+    clear();
     act(value!.topic!);
-    typed.value = '';
-    text.value = '';
   };
   /** Enter only opens the form: nothing is sent to a source until the reader says so. */
   const isNewTopic = isCurrent && value.topic !== null && value.nothing !== null && value.nothing !== 'not-sure';
@@ -151,7 +143,7 @@ export function SearchBox() {
       />
       <SuggestionList
         isShown={isShown}
-        text={text.value}
+        text={text}
         suggestions={value}
         marked={marked}
         isLoading={status === 'loading' && value === null}
@@ -164,17 +156,4 @@ export function SearchBox() {
       />
     </search>
   );
-}
-
-/** `/` goes to the search box from anywhere but a field that takes text. */
-function useSlash(input: { readonly current: HTMLInputElement | null }): void {
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || takesText(event.target)) return;
-      event.preventDefault();
-      input.current?.focus();
-    };
-    addEventListener('keydown', onKeyDown);
-    return () => removeEventListener('keydown', onKeyDown);
-  }, []);
 }

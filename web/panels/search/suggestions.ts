@@ -2,7 +2,8 @@
  * What the search box offers for a text: the question that it is, or the papers that it names and what can be asked of the
  * first. A paper that only looks a little like the text is none of them. Pure.
  */
-import { fold } from '../../../graph/model/folding.ts';
+import { fold, searchWords } from '../../../graph/model/folding.ts';
+import { hasWords } from '../../../graph/model/paper-search.ts';
 import type { Paper, SaidQuestion, Understood } from '../../api/client.ts';
 import type { Offer } from '../../state/question.ts';
 
@@ -76,10 +77,10 @@ function forQuestion(text: string, understood: Understood, isName: boolean): Sug
     };
   }
   if (!('notUnderstood' in understood)) return null;
-  // Words that are no paper's get the questions about their subject.
+  // If the words name a known subject and no paper, offer the nearest questions about that subject.
   const first = understood.nearest[0]?.question;
-  const [name] = first === undefined || 'and' in first ? [] : wordsOf(first.of?.text ?? '');
-  const hasSubject = understood.topic === undefined && wordsOf(text).includes(name ?? '');
+  const [name] = first === undefined || 'and' in first ? [] : searchWords(first.of?.text ?? '');
+  const hasSubject = understood.topic === undefined && searchWords(text).includes(name ?? '');
   if (!(looksLikeQuestion(text) || isRequest(text) || (hasSubject && !isName))) return null;
   return {
     groups: [...group('The nearest questions', questions(understood.nearest)), ...hitsOf(understood)],
@@ -179,19 +180,11 @@ function looksLikeQuestion(text: string): boolean {
 
 /** Whether every word of the text begins a word of name, title, authors, venue or year, or the text is an identifier. */
 export function isNamedBy(paper: Paper, text: string): boolean {
-  const { id, title, shortName = '', authors, venue, year, identifiers } = paper;
-  const wanted = wordsOf(text);
-  const known = wordsOf([shortName, title, ...authors.map(({ name }) => name), venue ?? '', year ?? ''].join(' '));
-  if (wanted.length > 0 && wanted.every((word) => known.some((each) => each.startsWith(word)))) return true;
+  const { id, identifiers } = paper;
+  if (fold(text) !== '' && hasWords(paper, text)) return true;
   const plain = text.trim().toLowerCase();
   const names = [id, ...Object.values(identifiers)].filter((name) => name !== undefined);
   return names.some((name) => name.length > 4 && plain.endsWith(name.toLowerCase()));
-}
-
-function wordsOf(text: string): string[] {
-  return fold(text)
-    .split(/[^\p{L}\p{N}]+/u)
-    .filter((word) => word !== '');
 }
 
 /** The suggestion to which an arrow key leads, or null: none is marked, what was typed stands. Wraps around through null. */

@@ -4,21 +4,18 @@ import { justAdded } from '../../state/own-workspace.ts';
 import { offerTopic, topicFetch } from '../../state/topic-fetch.ts';
 import { droppedFiles } from '../adding/dropped-files.ts';
 import { onDemand } from '../on-demand.tsx';
-import { useLoaded } from '../use-loaded.ts';
 import './topics.css';
 
 const TopicCard = onDemand(async () => (await import('./topic-card.tsx')).TopicCard);
 const WorkspaceOffer = onDemand(async () => (await import('../workspaces/workspace-offer.tsx')).WorkspaceOffer);
 
 export function Starting() {
-  const { api, lists, stats, state, adding } = useExplorer();
-  const [demo] = useLoaded(JSON.stringify(lists.value.map(({ id }) => id)), (abort) => api.demoLists(abort));
+  const { isOnlyDemo, stats, state, adding } = useExplorer();
   if (topicFetch.value !== null) return <TopicCard state={topicFetch.value} />;
   if (adding.value !== null) return null;
   if (justAdded.value !== null) return <WorkspaceOffer {...justAdded.value} isBesideAnswer />;
-  const isDemo = lists.value.length > 0 && lists.value.every(({ id }) => demo.value.value?.includes(id));
   const isFirstScreen = state.value.question.ask === 'field' && state.value.paper === null;
-  return isFirstScreen && (isDemo || stats.value?.papers === 0) ? <WaysIn /> : null;
+  return isFirstScreen && (isOnlyDemo.value || stats.value?.papers === 0) ? <WaysIn /> : null;
 }
 
 function WaysIn() {

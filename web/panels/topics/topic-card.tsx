@@ -2,13 +2,13 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { allMeanings, type TopicMeaning } from '../../../graph/model/topic.ts';
 import type { RunningJob } from '../../api/adding-client.ts';
-import { keepToken } from '../../api/token.ts';
-import { doneShare } from '../../state/added-lines.ts';
 import { useExplorer } from '../../state/context.ts';
 import { fetchTopic, type TopicFetch, topicFetch } from '../../state/topic-fetch.ts';
 import { TokenForm } from '../token-form.tsx';
 import '../growing/growing.css';
 import { counted } from '../../../graph/model/phrasing.ts';
+import { JobProgress } from '../growing/job-button.tsx';
+import { Problem } from '../use-work.tsx';
 
 const steps: Partial<Record<RunningJob['progress'][number]['stage'], string>> = {
   search: 'Searching titles and abstracts …',
@@ -31,7 +31,7 @@ export function TopicCard({ state }: { readonly state: TopicFetch }) {
   const explorer = useExplorer();
   const card = useRef<HTMLElement>(null);
   const { words, asked, isRunning, job, error } = state;
-  // The list is read once the topic is fetched, and then uses the same stages for other counts.
+  // Keep the counts once the stage `read` begins: reading the fetched list reports other counts under the same stage names.
   const found = useRef('');
   if (job?.progress.some(({ stage }) => stage === 'read') !== true) found.current = job === null ? '' : foundSoFar(job);
   const meanings = isRunning ? undefined : job?.meanings;
@@ -49,21 +49,12 @@ export function TopicCard({ state }: { readonly state: TopicFetch }) {
   const close = (): void => {
     topicFetch.value = null;
   };
-  const retryWith = (token: string): void => {
-    keepToken(token);
-    start(words);
-  };
   if (isRunning) {
     const stage = job?.progress.at(-1)?.stage ?? 'search';
     return (
       <section ref={card} class="topic-card card" aria-label="Fetch a topic">
         <b dir="auto">Fetching “{words}”</b>
-        <p class="job-progress">
-          <progress value={job === null ? 0 : doneShare(job)} max={1} aria-label="Fetching the topic" />
-          <button type="button" class="link-button" onClick={() => state.stop?.()}>
-            Stop
-          </button>
-        </p>
+        <JobProgress job={job} label="Fetching the topic" stop={() => state.stop?.()} />
         <p class="muted" role="status">
           {found.current}
           {steps[stage] ?? 'Building the graph …'}
@@ -74,12 +65,8 @@ export function TopicCard({ state }: { readonly state: TopicFetch }) {
   return (
     <section ref={card} class="topic-card card" aria-label="Fetch a topic">
       {meanings !== undefined && <Meanings words={words} meanings={meanings} choose={start} />}
-      {error?.code === 'unauthorized' && <TokenForm why={error.message} onToken={retryWith} />}
-      {error !== null && error.code !== 'unauthorized' && meanings === undefined && (
-        <p class="failure" role="alert" dir="auto">
-          {error.message} {error.hint}
-        </p>
-      )}
+      {error?.code === 'unauthorized' && <TokenForm why={error.message} onToken={() => start(words)} />}
+      {error?.code !== 'unauthorized' && meanings === undefined && <Problem error={error} />}
       <form class="change-form" onSubmit={submit}>
         <label>
           Topic

@@ -23,9 +23,9 @@ export function Tray() {
       <Download ids={selected} />
       <CopyBibtex ids={selected} />
       <SendToZotero ids={selected} />
-      <button type="button" class="button tray-more" onClick={() => actions.ask(stemmaOf(selected))}>
+      <Ask class="button tray-more" to={stemmaOf(selected)}>
         What builds on {selected.length === 1 ? 'it' : 'them'}
-      </button>
+      </Ask>
       <Ask class="button" to={networkOf(selected)}>
         As a network
       </Ask>
@@ -34,7 +34,7 @@ export function Tray() {
           Add neighbours
         </Ask>
       )}
-      <button type="button" class="button" onClick={() => actions.clearSelection()}>
+      <button type="button" class="button" onClick={() => actions.select([])}>
         Clear
       </button>
     </section>

@@ -1,8 +1,9 @@
 /** One paper of a shared file: what it added, where to read it, what it takes from whom and who takes what from it. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
+import { identifierLinks } from '../../../graph/model/paper-links.ts';
 import { summaryInWords } from '../../../graph/model/summary.ts';
-import { calledName, factsLine, identifierLinks, readingAddresses } from '../../state/paper-words.ts';
+import { calledName, factsLine, readingAddresses } from '../../state/paper-words.ts';
 import { type Evidence, evidenceWords, relativesOf, takesWords } from './evidence-words.ts';
 
 type FilePaper = FileContents['graph']['papers'][number];

@@ -14,7 +14,7 @@ export function modelOf(
   const answer: Answer = {
     kind: picture.kind,
     key: '',
-    papers: picture.papers.map(({ at, ...place }) => ({ ...place, paper: graph.papers[at]!, depth: 0, why: null })),
+    papers: picture.papers.map(({ at, ...place }) => ({ ...place, paper: graph.papers[at]!, why: null })),
     citations: graph.citations.map(({ citing, cited }, at) => ({
       citing,
       cited,

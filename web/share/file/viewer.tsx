@@ -2,7 +2,7 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
-import { fold } from '../../../graph/model/folding.ts';
+import { hasWords } from '../../../graph/model/paper-search.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
 import { copyText, saveFile } from '../../panels/tray/hand-over.ts';
 import { calledName, factsLine } from '../../state/paper-words.ts';
@@ -10,13 +10,11 @@ import { ThemeSwitch } from '../../theme/theme-switch.tsx';
 import { PaperView } from './paper-view.tsx';
 import { Stage } from './stage.tsx';
 
-type FilePaper = FileContents['graph']['papers'][number];
-
 export function Viewer({ contents }: { readonly contents: FileContents }) {
   const open = useSignal<string | null>(null);
   const query = useSignal('');
   const selected = useSignal<ReadonlySet<string>>(new Set());
-  const found = useComputed(() => matching(contents.graph.papers, query.value));
+  const found = useComputed(() => contents.graph.papers.filter((paper) => hasWords(paper, query.value)));
   const opened = contents.graph.papers.find(({ id }) => id === open.value);
   const show = (id: string | null) => {
     open.value = id;
@@ -130,14 +128,4 @@ function Selection({ contents: { graph, bibtex }, selected, onClear }: Selection
       <span role="status">{said.value}</span>
     </span>
   );
-}
-
-/** Papers in which every word of the query begins a word, in the order of the file. */
-function matching(papers: readonly FilePaper[], query: string): readonly FilePaper[] {
-  const words = fold(query).split(' ').filter(Boolean);
-  if (words.length === 0) return papers;
-  return papers.filter(({ title, shortName = '', authors, year }) => {
-    const text = ` ${fold([shortName, title, ...authors.map(({ name }) => name), year].join(' '))}`;
-    return words.every((word) => text.includes(` ${word}`));
-  });
 }

@@ -5,7 +5,7 @@ import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Comparison } from '../../api/client.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
-import { Ask } from '../../panels/links.tsx';
+import { Ask, Open } from '../../panels/links.tsx';
 import { ModelNote } from '../../panels/model-note.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
@@ -95,7 +95,6 @@ function Sentence({ question, answer }: ComparedProps) {
 }
 
 function Overview({ question, answer }: ComparedProps) {
-  const { actions } = useExplorer();
   const { of, and, toRead } = answer;
   const last = toRead.find(
     ({ paper }) => paper.id !== answer.readFirst && [...of.papers, ...and.papers].includes(paper.id),
@@ -108,9 +107,9 @@ function Overview({ question, answer }: ComparedProps) {
           {toRead.map(({ paper, hours, why }, at) => (
             <li key={paper.id}>
               <span class="to-read-place">{at + 1}</span>
-              <button type="button" class="paper-button" dir="auto" onClick={() => actions.openPaper(paper.id)}>
+              <Open class="paper-button" id={paper.id}>
                 <b>{calledName(paper)}</b>
-              </button>
+              </Open>
               <span class="muted">{inHours(hours)}</span>
               <p class="muted" dir="auto">
                 {why}

@@ -9,33 +9,41 @@ import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { Examples } from '../../panels/examples.tsx';
 import { FieldJobs } from '../../panels/growing/field-jobs.tsx';
 import { Heading } from '../../panels/heading.tsx';
+import { Ask } from '../../panels/links.tsx';
 import type { FieldQuestion } from '../../questions/field.ts';
 import { listOf } from '../../questions/list.ts';
+import type { ListSource } from '../../questions/load-list.ts';
 import { mostCitedOf } from '../../questions/most-cited.ts';
 import { storyOf } from '../../questions/story.ts';
 import type { Answer } from '../../state/answer.ts';
 import { clusterName } from '../../state/belonging.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
+import { fieldHeading } from './field-heading.ts';
 
 const shownParts = 5;
 
 export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
-  const { clusters, clustersSettled, lists, papersRead, actions } = useExplorer();
+  const { clusters, clustersSettled, lists, papersRead } = useExplorer();
   const slots = clusterSlots(clusters.value);
   const shownLists = byExport(lists.value);
   const total = answer.truncated?.total ?? answer.papers.length;
-  const ask = (of: Parameters<typeof listOf>[0]) => actions.ask(listOf(of, question.papers));
+  const list = (of: ListSource) => listOf(of, question.papers);
   return (
     <>
-      <Heading>{titleOf(shownLists.map(({ title }) => title))}</Heading>
+      <Heading>
+        {fieldHeading(
+          shownLists.map(({ title }) => title),
+          location.pathname,
+        )}
+      </Heading>
       <p class="muted">{whatIsDrawn(answer, total, clusters.value.length)}</p>
       <Examples />
       {!clustersSettled.value && <p class="muted">Looking for clusters …</p>}
       <ul class="subjects">
         {clusters.value.map((cluster) => (
           <li key={cluster.number}>
-            <button type="button" class="subject" onClick={() => ask({ subject: cluster.number })}>
+            <Ask class="subject" to={list({ subject: cluster.number })}>
               <span
                 class="subject-color"
                 style={{ background: `var(${slotColor(slots.get(cluster.number))})` }}
@@ -44,46 +52,24 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
               <b>{clusterName(cluster)}</b>
               <span class="muted">{printNumber(cluster.recorded)}</span>
               <span class="subject-papers muted">{contentsOf(cluster)}</span>
-            </button>
+            </Ask>
           </li>
         ))}
       </ul>
       <p class="field-lists">
-        {total > 1 && (
-          <button type="button" class="link-button" onClick={() => ask('everything')}>
-            All {counted(total, 'paper')} as a list
-          </button>
-        )}
+        {total > 1 && <Ask to={list('everything')}>All {counted(total, 'paper')} as a list</Ask>}
+        {answer.citations.length > 0 && <Ask to={storyOf()}>How the field developed</Ask>}
         {answer.citations.length > 0 && (
-          <button type="button" class="link-button" onClick={() => actions.ask(storyOf())}>
-            How the field developed
-          </button>
-        )}
-        {answer.citations.length > 0 && (
-          <button
-            type="button"
-            class="link-button"
-            onClick={() => actions.ask(mostCitedOf('', { drawn: question.papers }))}
-          >
-            The most cited works
-          </button>
+          <Ask to={mostCitedOf('', { drawn: question.papers })}>The most cited works</Ask>
         )}
         {papersRead.value.size > 0 && (
-          <button type="button" class="link-button" onClick={() => ask('read')}>
-            {counted(papersRead.value.size, 'paper')} that you have read
-          </button>
+          <Ask to={list('read')}>{counted(papersRead.value.size, 'paper')} that you have read</Ask>
         )}
         {shownLists.map(({ title, lists: files }) => (
-          <button
-            key={files[0]!.id}
-            type="button"
-            class="link-button"
-            dir="auto"
-            onClick={() => ask(files.length > 1 ? { files: title } : { readingList: files[0]!.id })}
-          >
+          <Ask key={files[0]!.id} to={list(files.length > 1 ? { files: title } : { readingList: files[0]!.id })}>
             Reading list: {title}
             {files.length > 1 && ` (${files.length} files)`}
-          </button>
+          </Ask>
         ))}
       </p>
       <FieldJobs />
@@ -91,17 +77,7 @@ export function FieldPanel({ question, answer }: Shown<FieldQuestion, Answer>) {
   );
 }
 
-/** A list's title of one word is most likely the name of a file: the workspace's name says more. */
-function titleOf(titles: readonly string[]): string {
-  const workspace = /\/w\/(?!default\/)([^/]+)\/$/.exec(location.pathname)?.[1];
-  const own = titles.length === 1 ? titles[0]! : undefined;
-  if (workspace === undefined || own?.includes(' ')) return own ?? 'The whole field';
-  return decodeURIComponent(workspace)
-    .replace(/-/g, ' ')
-    .replace(/^./, (letter) => letter.toUpperCase());
-}
-
-/** Key papers say what a cluster holds only if they have short names. Else the names of its parts do. */
+/** Describes a cluster by its key papers if they have short names, and else by the names of its parts. */
 function contentsOf({ keyPapers, parts, terms: own }: Cluster): string {
   const names =
     haveShortNames(keyPapers) || parts.length < 2

@@ -1,11 +1,13 @@
 /** The lists of the Papers tab, or of the Saved tab, as a row of buttons. */
+
+import { Ask } from '../../panels/links.tsx';
 import { isSavedList, listOf } from '../../questions/list.ts';
 import { mostCitedOf } from '../../questions/most-cited.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Question } from '../../state/question.ts';
 
 export function OtherLists({ question }: { readonly question: Question }) {
-  const { saved, actions, urlOf } = useExplorer();
+  const { saved, urlOf } = useExplorer();
   const lists: readonly (readonly [string, Question])[] = isSavedList(question)
     ? [
         ['All saved', listOf({ saved: '' })],
@@ -22,16 +24,9 @@ export function OtherLists({ question }: { readonly question: Question }) {
   return (
     <nav class="chips" aria-label="Lists">
       {lists.map(([name, list]) => (
-        <button
-          key={urlOf(list)}
-          type="button"
-          class="chip"
-          dir="auto"
-          aria-pressed={isOpen(list)}
-          onClick={() => actions.ask(list)}
-        >
+        <Ask key={urlOf(list)} class="chip" aria-pressed={isOpen(list)} to={list}>
           {name}
-        </button>
+        </Ask>
       ))}
     </nav>
   );

@@ -8,6 +8,7 @@ import type { Api, Paper } from '../../api/client.ts';
 import { networkLayout } from '../../map/network-layout.ts';
 import type { NetworkAnswer, NetworkQuestion } from '../../questions/network.ts';
 import { type Kinds, kindOf } from '../../state/address.ts';
+import { inField } from '../../state/answer.ts';
 import { clusterOfPapers } from '../../state/belonging.ts';
 import { isSystemId } from '../../state/system-id.ts';
 
@@ -46,16 +47,7 @@ export async function loadNetwork(
     kind: 'network',
     key: JSON.stringify(['network', of]),
     name,
-    papers: papers.map((paper) => {
-      return {
-        paper,
-        side: expanded.includes(paper.id) ? 'root' : 'field',
-        depth: 0,
-        parent: null,
-        why: null,
-        hidden: 0,
-      };
-    }),
+    papers: papers.map((paper) => ({ ...inField, paper, side: expanded.includes(paper.id) ? 'root' : 'field' })),
     citations: citations.map(({ citing, cited }) => ({ citing, cited, strength: 0 })),
     places: before.size === nodes.length ? before : networkLayout(nodes, citations, before),
     highlighted: null,

@@ -7,7 +7,7 @@ import type { Plan } from '../../api/client.ts';
 import { Choice } from '../../panels/choice.tsx';
 import { ThinTopic } from '../../panels/growing/gaps.tsx';
 import { Heading } from '../../panels/heading.tsx';
-import { Ask, Outside } from '../../panels/links.tsx';
+import { Ask, Open, Outside } from '../../panels/links.tsx';
 import { NameField } from '../../panels/name-field.tsx';
 import { Opening } from '../../panels/opening.tsx';
 import type { ListedPaper } from '../../panels/papers/paper-list.tsx';
@@ -147,23 +147,16 @@ function withOwn(usual: readonly number[], own: number | null): number[] {
   return [...new Set([...usual, ...(own === null ? [] : [own])])].sort((a, b) => a - b);
 }
 
-/** Nothing is left out in silence. */
+/** Names the papers that the plan has no time for. */
 function Left({ plan: { left } }: { readonly plan: Plan }) {
-  const { actions } = useExplorer();
   if (left.length === 0) return null;
   return (
     <p class="plan-left muted">
       <span>No time for</span>
       {left.map(({ paper, why }) => (
-        <button
-          key={paper.id}
-          type="button"
-          class="link-button"
-          title={why}
-          onClick={() => actions.openPaper(paper.id)}
-        >
+        <Open key={paper.id} id={paper.id} title={why}>
           {calledName(paper)}
-        </button>
+        </Open>
       ))}
     </p>
   );

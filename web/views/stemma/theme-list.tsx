@@ -9,7 +9,7 @@ import { type StemmaQuestion, withThemeToggled } from '../../questions/stemma.ts
 import type { Answer, AnswerTheme } from '../../state/answer.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
-import { isSystemId } from '../../state/system-id.ts';
+import { paperIds } from '../../state/system-id.ts';
 import { listedInTree } from '../../state/why-shown.ts';
 import './themes.css';
 
@@ -35,7 +35,7 @@ function Theme({ question, answer, theme, slot }: ThemeProps) {
   const years = members.flatMap(({ paper }) => paper.year ?? []);
   const span = years.length === 0 ? null : { from: Math.min(...years), to: Math.max(...years) };
   const first = members[0]!.paper;
-  const cited = theme.papers.filter((id) => !isSystemId(id));
+  const cited = paperIds(theme.papers);
   return (
     <li class="theme" style={{ '--theme': `var(${slotColor(slot ?? undefined)})` }}>
       <div class="theme-summary">

@@ -14,6 +14,11 @@ function stubStorage(): Map<string, string> {
   return kept;
 }
 
+function apiOf(send: (address: string, init: RequestInit) => Promise<Response>) {
+  vi.stubGlobal('fetch', send);
+  return papersReadApi();
+}
+
 describe('papers that were read', () => {
   it('stay in the browser where the server keeps none, and nothing is written to the server', async () => {
     stubStorage();
@@ -22,8 +27,8 @@ describe('papers that were read', () => {
       methods.push(method);
       return Response.json({ isKept: false, items: [] });
     };
-    await papersReadApi(send).markRead('doi:10.1/x', true);
-    const another = papersReadApi(send);
+    await apiOf(send).markRead('doi:10.1/x', true);
+    const another = apiOf(send);
     expect([...(await another.papersRead()).keys()]).toEqual(['doi:10.1/x']);
     expect([...(await another.markRead('doi:10.1/x', false)).keys()]).toEqual([]);
     expect(new Set(methods)).toEqual(new Set(['GET']));
@@ -36,8 +41,8 @@ describe('papers that were read', () => {
       sent.push(`${method} ${address}`);
       return Response.json({ isKept: true, items: [{ id: 'doi:10.1/x', date: '2026-12-17' }] });
     };
-    expect([...(await papersReadApi(send).markRead('doi:10.1/x', true))]).toEqual([['doi:10.1/x', '2026-12-17']]);
-    expect(sent.at(-1)).toBe('PUT /api/read/doi%3A10.1%2Fx');
+    expect([...(await apiOf(send).markRead('doi:10.1/x', true))]).toEqual([['doi:10.1/x', '2026-12-17']]);
+    expect(sent.at(-1)).toBe('PUT ./api/read/doi%3A10.1%2Fx');
     expect(kept.size).toBe(0);
   });
 });

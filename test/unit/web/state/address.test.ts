@@ -4,8 +4,8 @@ import { fieldKind, fieldOf } from '../../../../web/questions/field.ts';
 import { listKind, listOf } from '../../../../web/questions/list.ts';
 import { networkKind, networkOf } from '../../../../web/questions/network.ts';
 import { stemmaKind, stemmaOf } from '../../../../web/questions/stemma.ts';
+import type { ViewState } from '../../../../web/state/address.ts';
 import { parseAddress, printAddress } from '../../../../web/state/address.ts';
-import type { ViewState } from '../../../../web/state/view-state.ts';
 
 const others = [stemmaKind, listKind, fieldKind];
 const kinds = [networkKind(others, () => Promise.reject()), ...others];
