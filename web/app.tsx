@@ -1,6 +1,6 @@
 /**
  * The frame: tabs above, the answer in the middle, the open paper on the right. An answer is a wide list, or a picture with its
- * outline beside it. The paper lies over the picture's edge, so that opening it moves nothing.
+ * outline beside it. The pane lies over a map's edge, so that opening a paper moves nothing.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Stage } from './map/stage.tsx';
@@ -84,12 +84,12 @@ function Columns() {
   const main = useRef<HTMLElement>(null);
   const column = useRef<HTMLElement>(null);
   useKeptFocus(main);
-  // A new answer starts at its top; one with other options, such as more papers, stays where it is.
+  // Scroll to the top for a new subject, but not when only an option changes, such as the number of papers.
   const subject = answered === null ? null : urlOf(answered.question).split(/[&#]/)[0];
   useLayoutEffect(() => {
     for (const scrolled of [column.current, main.current!.parentElement]) scrolled!.scrollTo(0, 0);
   }, [subject, isWide]);
-  // A drawing stays in the document behind its wide list, where Share copies it from.
+  // An SVG drawing is rendered, hidden, while its wide list is shown, because Share copies it from the document.
   const isDrawn = !isWide || view?.Picture !== (Stage as unknown);
   return (
     <main

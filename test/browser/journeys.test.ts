@@ -135,21 +135,42 @@ for (const [name, address] of [
   ['field', '/'],
   ['family tree', `/?stemma=${paxos}`],
 ] as const) {
-  test(`pointing at a paper, opening and closing it moves nothing in the ${name}`, async ({ page }) => {
+  test(`opening a paper moves nothing in the ${name}, unless the pane covers that paper`, async ({ page }) => {
+    await page.clock.install();
     await open(page, address);
     const before = await places(page);
-    const { x, y } = await placeOf(page, raft);
+    const { x, y } = await placeOf(page, paxos);
     await page.mouse.move(x, y);
     await expect(page.locator('.paper-tip')).toBeVisible();
     expect(await places(page)).toEqual(before);
     await page.mouse.click(x, y);
-    await expect(panel(page)).toContainText('Understandable Consensus');
+    await expect(panel(page)).toContainText('Part-Time Parliament', { ignoreCase: true });
+    await page.clock.runFor(1000);
     expect(await places(page)).toEqual(before);
+
+    await panel(page).getByRole('button', { name: 'Close the paper' }).click();
+    const [last] = before.papers.reduce((a, b) => (b[1].x > a[1].x ? b : a));
+    const covered = await placeOf(page, last);
+    await page.mouse.click(covered.x, covered.y);
+    await expect(panel(page)).toBeVisible();
+    const edge = (await page.locator('.pane').boundingBox())!.x;
+    expect(covered.x).toBeGreaterThan(edge);
+    await expect.poll(async () => (await placeOf(page, last)).x).toBeLessThan(edge);
     await panel(page).getByRole('button', { name: 'Close the paper' }).click();
     await expect(panel(page)).toHaveCount(0);
-    expect(await places(page)).toEqual(before);
+    await expect.poll(async () => (await placeOf(page, last)).x).toBeCloseTo(covered.x);
   });
 }
+
+test('a drawing makes room for the pane, and on a phone takes only the height that it needs', async ({ page }) => {
+  await open(page, `/?compare=Paxos&with=Raft&paper=${raft}`);
+  const edges = (selector: string) => page.locator(selector).evaluate((each) => each.getBoundingClientRect().toJSON());
+  await expect(panel(page)).toBeVisible();
+  expect((await edges('.drawing svg')).right).toBeLessThanOrEqual((await edges('.pane')).left + 1);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await open(page, '/?path=Paxos&to=Raft');
+  expect((await edges('.column')).top - (await edges('.drawing svg')).bottom).toBeLessThan(20);
+});
 
 test('back and forward walk the way that was taken', async ({ page }) => {
   await open(page, `/?stemma=${paxos}`);

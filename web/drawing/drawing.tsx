@@ -2,30 +2,26 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { slotColor, slotCount } from '../layouts/cluster-slots.ts';
+import { narrowBelow, type StageSize } from '../layouts/scene.ts';
 import { clusterName } from '../state/belonging.ts';
 import { useExplorer } from '../state/context.ts';
-import { type Size, useSize } from './use-size.ts';
+import { useSize } from './use-size.ts';
 import './drawing.css';
 
-/** Below this width of the stage, pictures are drawn for a phone. */
-export const narrowBelow = 560;
+export type DrawingSize = StageSize & { readonly isNarrow: boolean };
 
 interface DrawingProps {
   /** What the picture shows, for those who do not see it; the list beside says the same. */
   readonly label: string;
   readonly legend: ComponentChildren;
-  readonly draw: (size: Size) => {
-    readonly width: number;
-    readonly height: number;
-    readonly shapes: ComponentChildren;
-  };
+  readonly draw: (size: DrawingSize) => StageSize & { readonly shapes: ComponentChildren };
 }
 
 export function Drawing({ label, legend, draw }: DrawingProps) {
   const stage = useRef<HTMLDivElement>(null);
   const size = useSize(stage);
   const colors = useClusterColors(stage);
-  const drawn = size.value === null ? null : draw(size.value);
+  const drawn = size.value === null ? null : draw({ ...size.value, isNarrow: size.value.width < narrowBelow });
   return (
     <figure class="drawing" data-ready={drawn !== null}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}

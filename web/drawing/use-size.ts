@@ -2,20 +2,16 @@
 import { type Signal, useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect } from 'preact/hooks';
+import type { StageSize } from '../layouts/scene.ts';
 
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-/** null until the element is on the page. */
-export function useSize(element: RefObject<HTMLElement | null>): Signal<Size | null> {
-  const size = useSignal<Size | null>(null);
+/** Null until the element is shown; a hidden one keeps its last size. */
+export function useSize(element: RefObject<HTMLElement | null>): Signal<StageSize | null> {
+  const size = useSignal<StageSize | null>(null);
   useEffect(() => {
     const measured = element.current!;
     const observer = new ResizeObserver(() => {
       const { clientWidth: width, clientHeight: height } = measured;
-      if (size.peek()?.width !== width || size.peek()?.height !== height) size.value = { width, height };
+      if (width > 0 && (size.peek()?.width !== width || size.peek()?.height !== height)) size.value = { width, height };
     });
     observer.observe(measured);
     return () => observer.disconnect();

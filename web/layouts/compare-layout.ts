@@ -1,100 +1,98 @@
 /**
  * Two papers or topics one above the other in the middle; left of them what they rest on, right of them what was built on them. The
- * upper part belongs to the first alone, the lower one to the second, the band between to both.
+ * upper part belongs to the first alone, the lower one to the second, the band between to both. A side without any paper is left
+ * out, and the other takes its room.
  */
 
 import { clamp } from '../../graph/model/clamp.ts';
+import type { Point } from './rounded-path.ts';
+import type { StageSize } from './scene.ts';
 import { cutText, type Measure, wrapText } from './wrap-text.ts';
 
 export interface CompareItem {
   readonly id: string;
   readonly name: string;
-  readonly year: number | null;
+  /** Follows the name where there is room: the year, the title. */
+  readonly note: string;
+  /** The id of the paper that it opens; null for a system that no paper describes. */
+  readonly paper: string | null;
+  readonly isSystem: boolean;
 }
 
-export interface CompareGroup<Item extends CompareItem = CompareItem> {
+export interface CompareGroup {
   readonly title: string;
   /** "10 works" */
   readonly total: string;
-  readonly items: readonly Item[];
+  readonly items: readonly CompareItem[];
 }
 
 /** Of the first alone, of both, of the second alone. */
-type Thirds<T> = readonly [T, T, T];
+type Thirds = readonly [CompareGroup, CompareGroup, CompareGroup];
+type Side = 'older' | 'newer';
 
-export interface CompareInput<Item extends CompareItem> {
+export interface CompareInput {
   readonly names: readonly [string, string];
-  readonly restOn: Thirds<CompareGroup<Item>>;
-  readonly buildOn: Thirds<CompareGroup<Item>>;
+  readonly restOn: Thirds;
+  readonly buildOn: Thirds;
   /** What sets the two apart; empty when nothing is known. */
   readonly parting: string;
 }
 
-export interface CompareSize {
-  readonly width: number;
-  readonly height: number;
+interface CompareSize extends StageSize {
   readonly isNarrow: boolean;
   readonly measure: Measure;
   readonly measureTitle: Measure;
 }
 
-export interface PlacedItem<Item extends CompareItem> {
-  readonly item: Item;
-  readonly x: number;
-  readonly y: number;
-  readonly name: string;
-  /** Where the year stands; null when there is no room for it. */
-  readonly yearX: number | null;
+export interface PlacedItem extends CompareItem, Point {
+  readonly noteX: number;
 }
 
-export interface PlacedGroup<Item extends CompareItem> {
-  readonly group: CompareGroup<Item>;
-  readonly x: number;
-  readonly y: number;
-  /** Right of the title, or below it on a phone. */
-  readonly total: { readonly x: number; readonly y: number };
-  readonly items: readonly PlacedItem<Item>[];
-  /** The data of a path: the bracket at the side of the middle. */
+interface PlacedGroup extends Omit<CompareGroup, 'items'>, Point {
+  readonly side: Side;
+  /** Its place in `restOn` or `buildOn`. */
+  readonly third: number;
+  /** Right of the title, or below it where that does not fit. */
+  readonly totalAt: Point;
+  readonly items: readonly PlacedItem[];
+  /** The data of a path: the bracket toward the middle. */
   readonly bracket: string;
 }
 
-export interface CompareScene<Item extends CompareItem> {
-  readonly groups: readonly PlacedGroup<Item>[];
-  readonly curves: readonly { readonly path: string; readonly side: 'older' | 'newer' }[];
-  readonly marks: readonly { readonly x: number; readonly y: number; readonly name: string; readonly nameY: number }[];
+export interface CompareScene extends StageSize {
+  readonly groups: readonly PlacedGroup[];
+  readonly curves: readonly { readonly path: string; readonly side: Side }[];
+  readonly marks: readonly (Point & { readonly name: string; readonly nameY: number })[];
   readonly band: { readonly top: number; readonly bottom: number };
-  readonly parting: {
-    readonly x: number;
-    readonly y: number;
-    readonly width: number;
-    readonly height: number;
-    readonly lines: readonly string[];
-  } | null;
-  readonly width: number;
-  readonly height: number;
+  readonly parting: (Point & StageSize & { readonly lines: readonly string[] }) | null;
 }
 
 export const markRadius = 13;
 export const partingLine = 18;
-const wide = { row: 28, leastRow: 20, title: 28, padding: 26, side: 24, column: 250, middle: 250, items: 7 };
-const narrow = { row: 20, leastRow: 20, title: 22, padding: 8, side: 8, column: 150, middle: 80, items: 4 };
-const textOffset = 17;
+/** From the left edge of an item to its name. */
+export const textOffset = 17;
+const wide = { row: 28, leastRow: 20, title: 28, padding: 26, side: 24, middle: 250, items: 7 };
+const narrow = { row: 20, leastRow: 20, title: 22, padding: 8, side: 8, middle: 80, items: 4 };
 /** Between a title and its total, and the height of a total below its title. */
 const titleGap = 8;
 const totalHeight = 16;
+/** Less room than this holds too little of a note to be of use. */
+const minNoteRoom = 60;
 
-export function compareLayout<Item extends CompareItem>(
-  input: CompareInput<Item>,
-  size: CompareSize,
-): CompareScene<Item> {
-  const sizes = size.isNarrow ? narrow : wide;
-  const column = clamp((size.width - sizes.middle) / 2 - sizes.side, 110, sizes.column);
-  const counts = input.restOn.map(({ items }, at) =>
-    Math.min(sizes.items, Math.max(1, items.length, input.buildOn[at]!.items.length)),
+export function compareLayout({ names, restOn, buildOn, parting }: CompareInput, size: CompareSize): CompareScene {
+  const { width, isNarrow, measure, measureTitle } = size;
+  const sizes = isNarrow ? narrow : wide;
+  const hasLeft = restOn.some(({ items }) => items.length > 0);
+  const hasRight = !hasLeft || buildOn.some(({ items }) => items.length > 0);
+  const columns = Number(hasLeft) + Number(hasRight);
+  const middle = Math.max(sizes.middle, (columns === 1 ? 0.36 : 0.2) * width);
+  const column = Math.max(110, (width - middle) / columns - sizes.side);
+  const [from, to] = [hasLeft ? sizes.side + column : 0, hasRight ? width - sizes.side - column : width];
+  const counts = restOn.map(({ items }, at) =>
+    clamp(Math.max(items.length, buildOn[at]!.items.length), 1, sizes.items),
   );
-  // In one line if it fits everywhere.
-  const isStacked = [...input.restOn, ...input.buildOn].some(
-    ({ title, total }) => size.measureTitle(title) + titleGap + size.measure(total) > column,
+  const isStacked = [...restOn, ...buildOn].some(
+    ({ title, total }) => measureTitle(title) + titleGap + measure(total) > column,
   );
   const titleHeight = sizes.title + (isStacked ? totalHeight : 0);
   const fixed = 3 * (titleHeight + sizes.padding);
@@ -103,40 +101,40 @@ export function compareLayout<Item extends CompareItem>(
   const spare = Math.max(0, (size.height - fixed - rows * row) / 3);
   const heights = counts.map((count) => titleHeight + sizes.padding + count * row + spare);
   const tops = heights.map((_, at) => heights.slice(0, at).reduce((sum, height) => sum + height, 0));
-  const rightX = size.width - sizes.side - column;
-  const place = (group: CompareGroup<Item>, at: number, isLeft: boolean): PlacedGroup<Item> => {
-    const x = isLeft ? sizes.side : rightX;
-    const height = titleHeight + counts[at]! * row;
-    const y = tops[at]! + (heights[at]! - height) / 2;
-    const title = fitted(group.title, input.names[at / 2] ?? '', column, size.measureTitle);
-    return placeGroup(
-      { ...group, title, items: group.items.slice(0, counts[at]) },
-      {
-        ...size,
-        ...{ x, y, column, row, title: titleHeight, isLeft, isStacked },
-      },
-    );
+  const edges = { older: from, newer: to - 10 };
+
+  const place = (group: CompareGroup, third: number, side: Side): PlacedGroup => {
+    const x = side === 'older' ? sizes.side : to;
+    const top = tops[third]! + (sizes.padding + spare) / 2;
+    const [y, first] = [top + 14, top + titleHeight];
+    const title = fitted(group.title, names[third / 2] ?? '', column, measureTitle);
+    const items = group.items
+      .slice(0, counts[third])
+      .map((item, at) => placeItem(item, { x, y: first + (at + 0.5) * row }, column - textOffset - 14, measure));
+    const tip = edges[side] + (side === 'older' ? -5 : 5);
+    const bracket = `M${tip} ${first + 3}H${edges[side]}V${first + items.length * row - 3}H${tip}`;
+    const totalAt = isStacked ? { x, y: y + totalHeight } : { x: x + measureTitle(title) + titleGap, y };
+    return { title, total: group.total, side, third, x, y, totalAt, items, bracket };
   };
-  const left = input.restOn.map((group, at) => place(group, at, true));
-  const right = input.buildOn.map((group, at) => place(group, at, false));
-  const middleX = size.width / 2;
+  const groups = [
+    ...(hasLeft ? restOn.map((group, at) => place(group, at, 'older')) : []),
+    ...(hasRight ? buildOn.map((group, at) => place(group, at, 'newer')) : []),
+  ];
+  const x = (from + to) / 2;
   // Names are a third larger than titles, except on a phone.
-  const nameRoom = (rightX - sizes.side - column) / (size.isNarrow ? 1 : 1.35);
-  const marks = input.names.map((name, at) => {
-    const third = at * 2;
-    const y = tops[third]! + heights[third]! / 2 + (at === 0 ? 10 : -10);
-    return { x: middleX, y, name: cutText(name, nameRoom, size.measureTitle), nameY: at === 0 ? y - 26 : y + 36 };
+  const nameRoom = (to - from) / (isNarrow ? 1 : 1.35);
+  const marks = names.map((name, at) => {
+    const y = tops[at * 2]! + heights[at * 2]! / 2 + (at === 0 ? 10 : -10);
+    return { x, y, name: cutText(name, nameRoom, measureTitle), nameY: at === 0 ? y - 26 : y + 36 };
   });
   const band = { top: tops[1]!, bottom: tops[2]! };
   return {
-    groups: [...left, ...right],
-    curves: [...curvesOf(left, marks, 'older', sizes.side + column), ...curvesOf(right, marks, 'newer', rightX - 10)],
+    groups,
+    curves: groups.flatMap((group) => curvesOf(group, marks, edges[group.side])),
     marks,
     band,
-    parting: size.isNarrow
-      ? null
-      : partingOf(input.parting, { x: middleX, room: size.width - 2 * (sizes.side + column) }, band, size.measure),
-    width: size.width,
+    parting: isNarrow || parting === '' ? null : partingOf(parting, x, to - from, band, measure),
+    width,
     height: tops[2]! + heights[2]!,
   };
 }
@@ -151,72 +149,26 @@ function fitted(title: string, name: string, width: number, measure: Measure): s
   );
 }
 
-function placeGroup<Item extends CompareItem>(
-  group: CompareGroup<Item>,
-  at: CompareSize & {
-    readonly x: number;
-    readonly y: number;
-    readonly column: number;
-    readonly row: number;
-    /** The height of the title with its total. */
-    readonly title: number;
-    readonly isLeft: boolean;
-    readonly isStacked: boolean;
-  },
-): PlacedGroup<Item> {
-  const { x, y, column, row, measure } = at;
-  const room = column - textOffset - 14;
-  const items = group.items.map((item, place) => {
-    const year = item.year === null ? 0 : measure(` ${item.year}`) + 6;
-    const isSaid = item.name.endsWith(String(item.year));
-    const isYearShown = item.year !== null && !isSaid && !at.isNarrow && measure(item.name) + year <= room;
-    const name = cutText(item.name, room, measure);
-    const textX = x + textOffset;
-    return {
-      ...{ item, x, name, y: y + at.title + (place + 0.5) * row },
-      yearX: isYearShown ? textX + measure(name) + 7 : null,
-    };
-  });
-  const [top, bottom] = [y + at.title + 3, y + at.title + Math.max(1, items.length) * row - 3];
-  const edge = at.isLeft ? x + column : x - 10;
-  const tip = at.isLeft ? edge - 5 : edge + 5;
-  return {
-    ...{ group, x, y: y + 14, items },
-    total: at.isStacked
-      ? { x, y: y + 14 + totalHeight }
-      : { x: x + at.measureTitle(group.title) + titleGap, y: y + 14 },
-    bracket: `M${tip} ${top}H${edge}V${bottom}H${tip}`,
-  };
+function placeItem(item: CompareItem, at: Point, room: number, measure: Measure): PlacedItem {
+  const name = cutText(item.name, room, measure);
+  const used = measure(name) + 7;
+  const isShown = room - used >= Math.min(minNoteRoom, measure(item.note));
+  const note = isShown ? cutText(item.note, room - used, measure) : '';
+  return { ...item, ...at, name, note, noteX: at.x + textOffset + used };
 }
 
-/** From each group to the papers that it belongs to: the first, both, the second. */
-function curvesOf<Item extends CompareItem>(
-  groups: readonly PlacedGroup<Item>[],
-  marks: readonly { readonly x: number; readonly y: number }[],
-  side: 'older' | 'newer',
-  x: number,
-): CompareScene<Item>['curves'] {
-  const belongsTo = [[0], [0, 1], [1]];
-  return groups.flatMap(({ items }, at) => {
-    const [first, last] = [items[0], items.at(-1)];
-    if (first === undefined || last === undefined) return [];
-    const y = (first.y + last.y) / 2;
-    return belongsTo[at]!.map((which) => {
-      const mark = marks[which]!;
-      const end = mark.x + (side === 'older' ? -1 : 1) * (markRadius + 4);
-      const bend = (end - x) / 2;
-      return { side, path: `M${x} ${y}C${x + bend} ${y} ${end - bend} ${mark.y} ${end} ${mark.y}` };
-    });
+/** From the bracket of a group, at `x`, to the marks that it belongs to: the first, both or the second. */
+function curvesOf({ items, side, third }: PlacedGroup, marks: readonly Point[], x: number): CompareScene['curves'] {
+  if (items.length === 0) return [];
+  const y = (items[0]!.y + items.at(-1)!.y) / 2;
+  return (third === 1 ? marks : [marks[third / 2]!]).map((mark) => {
+    const end = mark.x + (side === 'older' ? -1 : 1) * (markRadius + 4);
+    const bend = (end - x) / 2;
+    return { side, path: `M${x} ${y}C${x + bend} ${y} ${end - bend} ${mark.y} ${end} ${mark.y}` };
   });
 }
 
-function partingOf(
-  text: string,
-  { x, room }: { readonly x: number; readonly room: number },
-  { top, bottom }: CompareScene<CompareItem>['band'],
-  measure: Measure,
-): CompareScene<CompareItem>['parting'] {
-  if (text === '') return null;
+function partingOf(text: string, x: number, room: number, { top, bottom }: CompareScene['band'], measure: Measure) {
   // Narrow enough to leave the curves at its sides in view.
   const width = clamp(room * 0.5, 132, 196);
   const lines = wrapText(text, width - 24, measure, 9);

@@ -5,7 +5,8 @@
 
 import { clamp } from '../../graph/model/clamp.ts';
 import { type Lane, pathLanes } from './path-lanes.ts';
-import { roundedPath } from './rounded-path.ts';
+import { type Point, roundedPath } from './rounded-path.ts';
+import type { StageSize } from './scene.ts';
 import { cutText, type Measure, wrapText } from './wrap-text.ts';
 
 export interface PathPaper {
@@ -27,24 +28,18 @@ export interface PathInput {
   readonly stepOf: (newer: string, older: string) => PathStep;
 }
 
-export interface PathSize {
-  readonly width: number;
-  readonly height: number;
+export interface PathSize extends StageSize {
   readonly measureName: Measure;
   readonly measureNote: Measure;
 }
 
-export interface TextBlock {
-  readonly x: number;
-  /** Baseline of the first line. */
-  readonly y: number;
+/** `y` is the baseline of the first line. */
+export interface TextBlock extends Point {
   readonly lines: readonly string[];
 }
 
-export interface PathMark {
+export interface PathMark extends Point {
   readonly id: string;
-  readonly x: number;
-  readonly y: number;
   readonly radius: number;
   readonly name: TextBlock;
   readonly note: TextBlock;
@@ -54,21 +49,19 @@ export interface PathLine {
   readonly older: string;
   readonly newer: string;
   readonly path: string;
-  /** Of the best chain. */
-  readonly isBest: boolean;
   readonly says: TextBlock;
   readonly takes: TextBlock;
 }
 
-export interface PathScene {
+export interface PathScene extends StageSize {
   readonly marks: readonly PathMark[];
   readonly lines: readonly PathLine[];
-  readonly width: number;
-  readonly height: number;
 }
 
 export const pathLineHeight = 17;
-const margin = { left: 36, right: 168, top: 20, bottom: 16 };
+const margin = { left: 36, top: 20, bottom: 16 };
+/** The room for the name and title of the last paper. The fewer the steps, the more it gets. */
+const lastRoom = { min: 168, max: 380 };
 const leastStep = 118;
 const radius = { best: 10, other: 7 };
 /** Between a mark and the text above it, and between a line and the text below it. */
@@ -87,28 +80,30 @@ interface MeasuredLane extends Lane {
 
 export function pathLayout(input: PathInput, size: PathSize): PathScene {
   const { lanes, places, length } = pathLanes(input.chains);
-  const step = Math.max(leastStep, (size.width - margin.left - margin.right) / Math.max(1, length));
+  const right = clamp((size.width - margin.left) / (length + 1), lastRoom.min, lastRoom.max);
+  const step = Math.max(leastStep, (size.width - margin.left - right) / Math.max(1, length));
   const xOf = (id: string) => margin.left + places.get(id)! * step;
-  const measured = lanes.map((lane, at) => measureLane(lane, at === 0, input, xOf, size));
+  const measured = lanes.map((lane, at) => measureLane(lane, at === 0, input, xOf, right, size));
   const used = measured.reduce((sum, { above, below }) => sum + above + below, margin.top + margin.bottom);
   const spare = clamp((size.height - used) / (lanes.length + 1), 14, mostBetweenLanes);
   const marks: PathMark[] = [];
   const lines: PathLine[] = [];
   const placed = new Map<string, PathMark>();
-  let y = margin.top;
+  // Few lanes stand in the middle of the stage.
+  let y = margin.top + Math.max(0, size.height - used - spare * (lanes.length + 1)) / 2;
   measured.forEach((lane, at) => {
     y += spare + lane.above;
     for (const mark of marksOf(lane, xOf, y, at === 0)) {
       marks.push(mark);
       placed.set(mark.id, mark);
     }
-    lines.push(...linesOf(lane, placed, y, at === 0));
+    lines.push(...linesOf(lane, placed, y));
     y += lane.below;
   });
   return {
     marks,
     lines,
-    width: Math.max(size.width, margin.left + length * step + margin.right),
+    width: Math.max(size.width, margin.left + length * step + right),
     height: Math.max(size.height, y + margin.bottom),
   };
 }
@@ -118,18 +113,19 @@ function measureLane(
   isBest: boolean,
   { paperOf, stepOf }: PathInput,
   xOf: (id: string) => number,
+  right: number,
   { measureName, measureNote }: PathSize,
 ): MeasuredLane {
   const { papers } = lane;
   const own = isBest ? papers : papers.slice(1, -1);
   const names = own.map((id) => {
     const next = papers[papers.indexOf(id) + 1];
-    const room = next === undefined ? margin.right : xOf(next) - xOf(id) - 14;
+    const room = next === undefined ? right : xOf(next) - xOf(id) - 14;
     const { name, note } = paperOf(id);
     return {
       id,
       name: cutText(name, room, measureName),
-      note: wrapText(note, Math.min(room, 190), measureNote, mostNoteLines),
+      note: wrapText(note, Math.min(room, lastRoom.max), measureNote, mostNoteLines),
     };
   });
   const steps = papers.slice(1).map((newer, at) => {
@@ -151,20 +147,12 @@ function marksOf({ names }: MeasuredLane, xOf: (id: string) => number, y: number
     const lastLine = y - size - gap;
     const firstNote = lastLine - (note.length - 1) * pathLineHeight;
     const textX = x - size;
-    return {
-      ...{ id, x, y, radius: size },
-      name: { x: textX, y: firstNote - pathLineHeight - 1, lines: [name] },
-      note: { x: textX, y: firstNote, lines: note },
-    };
+    const nameBlock = { x: textX, y: firstNote - pathLineHeight - 1, lines: [name] };
+    return { id, x, y, radius: size, name: nameBlock, note: { x: textX, y: firstNote, lines: note } };
   });
 }
 
-function linesOf(
-  { papers, steps }: MeasuredLane,
-  placed: ReadonlyMap<string, PathMark>,
-  y: number,
-  isBest: boolean,
-): PathLine[] {
+function linesOf({ papers, steps }: MeasuredLane, placed: ReadonlyMap<string, PathMark>, y: number): PathLine[] {
   return steps.map(({ says, takes }, at) => {
     const [older, newer] = [placed.get(papers[at]!)!, placed.get(papers[at + 1]!)!];
     // From a mark of another lane down to this one, and up again at its end; between marks of this lane straight on.
@@ -173,7 +161,8 @@ function linesOf(
     const corners = [older.y === y ? [] : [{ x: older.x, y }], newer.y === y ? [] : [{ x: newer.x, y }]].flat();
     const text = { x: older.x + 20, y: y + radius.best + gap + 8 };
     return {
-      ...{ older: older.id, newer: newer.id, isBest },
+      older: older.id,
+      newer: newer.id,
       path: roundedPath([start, ...corners, end], 10),
       says: { ...text, lines: says },
       takes: { ...text, y: text.y + says.length * pathLineHeight, lines: takes },

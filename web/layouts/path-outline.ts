@@ -1,21 +1,18 @@
 /** How one paper led to another on a phone: from top to bottom, the best chain on the left, names alone. */
 import { pathLanes } from './path-lanes.ts';
-import { roundedPath } from './rounded-path.ts';
+import { type Point, roundedPath } from './rounded-path.ts';
+import type { StageSize } from './scene.ts';
 import { type Measure, wrapText } from './wrap-text.ts';
 
-export interface OutlineMark {
+export interface OutlineMark extends Point {
   readonly id: string;
-  readonly x: number;
-  readonly y: number;
   readonly radius: number;
   readonly lines: readonly string[];
 }
 
-export interface PathOutline {
+export interface PathOutline extends StageSize {
   readonly marks: readonly OutlineMark[];
   readonly lines: readonly { readonly path: string; readonly isBest: boolean }[];
-  readonly width: number;
-  readonly height: number;
 }
 
 export const outlineLineHeight = 15;
@@ -45,26 +42,17 @@ export function pathOutline(
     }
     papers.slice(1).forEach((newer, at) => {
       const [from, to] = [placed.get(papers[at]!)!, placed.get(newer)!];
-      const leaves =
-        from.x === x
-          ? []
-          : [
-              { x: from.x, y: from.y + turn },
-              { x, y: from.y + turn },
-            ];
-      const joins =
-        to.x === x
-          ? []
-          : [
-              { x, y: to.y - turn },
-              { x: to.x, y: to.y - turn },
-            ];
-      const [start, end] = [
-        { x: from.x, y: from.y + radius },
-        { x: to.x, y: to.y - radius },
-      ];
+      const start = { x: from.x, y: from.y + radius };
+      const end = { x: to.x, y: to.y - radius };
+      const leaves = from.x === x ? [] : across(from.x, x, from.y + turn);
+      const joins = to.x === x ? [] : across(x, to.x, to.y - turn);
       lines.push({ path: roundedPath([start, ...leaves, ...joins, end], 8), isBest: lane === 0 });
     });
   });
   return { marks: [...placed.values()], lines, width, height: top + length * step + 24 };
+}
+
+/** The ends of a horizontal line. */
+function across(from: number, to: number, y: number): Point[] {
+  return [from, to].map((x) => ({ x, y }));
 }

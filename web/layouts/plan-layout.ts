@@ -7,7 +7,8 @@
 import { clamp } from '../../graph/model/clamp.ts';
 import type { Box } from './free-places.ts';
 import { planColumns } from './plan-columns.ts';
-import { roundedPath } from './rounded-path.ts';
+import { type Point, roundedPath } from './rounded-path.ts';
+import type { StageSize } from './scene.ts';
 import { cutText, type Measure, wrapText } from './wrap-text.ts';
 
 export interface PlanPaper {
@@ -27,19 +28,15 @@ export interface PlanInput {
   readonly basis: readonly PlanPaper[];
 }
 
-export interface PlanSize {
-  readonly width: number;
-  readonly height: number;
+export interface PlanSize extends StageSize {
   /** Short rows with names alone, for a phone. */
   readonly isNarrow: boolean;
   readonly measureName: Measure;
   readonly measureNote: Measure;
 }
 
-export interface PlacedPaper {
+export interface PlacedPaper extends Point {
   readonly id: string;
-  readonly x: number;
-  readonly y: number;
   readonly radius: number;
   readonly name: string;
   readonly note: readonly string[];
@@ -48,7 +45,7 @@ export interface PlacedPaper {
   readonly leader: string;
 }
 
-export interface PlanScene {
+export interface PlanScene extends StageSize {
   readonly papers: readonly PlacedPaper[];
   readonly branches: readonly { readonly id: string; readonly path: string }[];
   readonly bands: readonly {
@@ -58,31 +55,31 @@ export interface PlanScene {
     readonly bottom: number;
   }[];
   readonly years: readonly { readonly year: number; readonly x: number; readonly path: string }[];
-  readonly width: number;
-  readonly height: number;
 }
 
-export const noteLine = 16;
+const noteLine = 16;
 const textGap = 10;
 const titleX = 52;
 
-interface Sizes {
-  readonly axis: number;
-  readonly title: number;
-  readonly leastRow: number;
-  readonly greatestRow: number;
-  readonly radius: number;
-  readonly basisRadius: number;
-  readonly margin: number;
-  readonly greatestStep: number;
-}
-const wide: Sizes = {
-  ...{ axis: 26, title: 30, leastRow: 42, greatestRow: 84, radius: 11, basisRadius: 6.5 },
-  ...{ margin: 20, greatestStep: 180 },
+const wide = {
+  axis: 26,
+  title: 30,
+  leastRow: 42,
+  greatestRow: 84,
+  radius: 11,
+  basisRadius: 6.5,
+  margin: 20,
+  greatestStep: 180,
 };
-const narrow: Sizes = {
-  ...{ axis: 22, title: 0, leastRow: 23, greatestRow: 23, radius: 9, basisRadius: 5 },
-  ...{ margin: 8, greatestStep: 44 },
+const narrow = {
+  axis: 22,
+  title: 0,
+  leastRow: 23,
+  greatestRow: 23,
+  radius: 9,
+  basisRadius: 5,
+  margin: 8,
+  greatestStep: 44,
 };
 /** Between the marks of two columns, the widest that fits. */
 const steps = [56, 48, 40, 34, 28] as const;
@@ -109,7 +106,7 @@ export function planLayout({ stages, basis }: PlanInput, size: PlanSize): PlanSc
   /** The columns in which a branch passes a row, or the gap before it at `row - 0.5`. */
   const passing = (row: number) => spans.filter(({ from, to }) => from < row && row < to).map(({ column }) => column);
   const isCrossed = rows.some(({ id }, at) => passing(at).some((column) => column > columnOf.get(id)!));
-  // Texts that have to stand behind a branch need the columns close together.
+  // A text that a branch would cross moves right of that branch. Close columns keep it near its mark.
   const greatestStep = isCrossed ? Math.min(steps[2], size.width / 2 / columns.length) : sizes.greatestStep;
   const columnX = spread(widest, size.width, { ...sizes, greatestStep });
   const clearOfBranches = (row: number, x: number, width: number): number =>
@@ -140,7 +137,12 @@ export function planLayout({ stages, basis }: PlanInput, size: PlanSize): PlanSc
       const note = noteLines === 0 ? [] : wrapText(row.note, textRoom, size.measureNote, noteLines);
       const middle = y + (rowHeight - note.length * noteLine) / 2;
       papers.push({
-        ...{ id: row.id, x, y: middle, radius, textX, note },
+        id: row.id,
+        x,
+        y: middle,
+        radius,
+        textX,
+        note,
         name: cutText(row.name, textRoom, size.measureName),
         leader: textX - beside > textGap ? `M${x + radius + 4} ${middle}H${textX - 4}` : '',
       });
@@ -184,7 +186,7 @@ function withBasis(stages: PlanInput['stages'], basis: readonly PlanPaper[]): Ro
 }
 
 /** The x of each column: as far apart as fits, so that the text right of each has the room that it needs. */
-function spread(widest: readonly number[], width: number, { margin, radius, greatestStep }: Sizes): number[] {
+function spread(widest: readonly number[], width: number, { margin, radius, greatestStep }: typeof wide): number[] {
   const first = margin + radius;
   for (const step of steps) {
     const latest = latestPlaces(widest, width - radius - textGap - 8, step);

@@ -63,6 +63,9 @@ export function isThemed({ kind, scene }: { readonly kind: PictureKind; readonly
   return isTree(kind) && scene.lanes.length > 0;
 }
 
+/** In pixels: a narrower stage is laid out for a phone. */
+export const narrowBelow = 560;
+
 export interface StageSize {
   readonly width: number;
   readonly height: number;

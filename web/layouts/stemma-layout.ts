@@ -4,18 +4,12 @@
  */
 import type { StemmaSpacing } from '../../graph/layout/stemma-rows.ts';
 import { clamp } from '../../graph/model/clamp.ts';
-import { type BothWaysRows, bothWaysRows, bothWaysWidth, placeable } from './both-ways.ts';
+import { type BothWaysPaper, type BothWaysRows, bothWaysRows, bothWaysWidth, placeable } from './both-ways.ts';
 import type { PlacedLine, PlacedNode, Scene, StageSize } from './scene.ts';
 
-export interface StemmaInput {
-  readonly id: string;
-  readonly year: number | null;
-  readonly side: 'root' | 'newer' | 'older';
-  readonly parent: string | null;
+export interface StemmaInput extends BothWaysPaper {
   /** Citations in the graph. */
   readonly citations: number;
-  /** See `BothWaysPaper`. */
-  readonly weight?: number;
   /** In pixels, with what stands behind the label. */
   readonly labelWidth: number;
 }
@@ -30,7 +24,7 @@ export interface StemmaOptions extends StageSize {
 const step = 16;
 const gap = 10;
 const marginBottom = 8;
-/** From the middle of a mark to its label: see `labelBoxOf`. */
+/** From the edge of a mark to its label. */
 export const labelOffset = 4;
 
 export function stemmaLayout(papers: readonly StemmaInput[], options: StemmaOptions): Scene {

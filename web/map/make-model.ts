@@ -8,7 +8,7 @@ import { clusterSlots, themeSlot } from '../layouts/cluster-slots.ts';
 import { fieldLayout } from '../layouts/field-layout.ts';
 import { landmarkLayout, minLaneHeight } from '../layouts/landmark-layout.ts';
 import { networkScene } from '../layouts/network-scene.ts';
-import type { Scene, StageSize } from '../layouts/scene.ts';
+import { narrowBelow, type Scene, type StageSize } from '../layouts/scene.ts';
 import { strongestLinks } from '../layouts/strongest-links.ts';
 import { cutText } from '../layouts/wrap-text.ts';
 import type { Answer } from '../state/answer.ts';
@@ -17,7 +17,7 @@ import { flagWidth } from './flag-anchors.ts';
 import { axisHeight } from './ground-layers.ts';
 import { fieldFontSize, laneNameHeight } from './label-anchors.ts';
 import type { LaneName, MapModel, NodeLook } from './map-model.ts';
-import { measureOnCanvas } from './shapes.ts';
+import { measureOnCanvas, measureText } from './shapes.ts';
 import { treePicture } from './tree-model.ts';
 
 export interface ModelInput {
@@ -29,8 +29,6 @@ export interface ModelInput {
   readonly isDense?: boolean | undefined;
 }
 
-/** Narrower than this a tree reads from top to bottom. */
-const outlineBelow = 560;
 /** In square pixels, with room for a name. */
 const areaOfPaper = 3200;
 /** The number of citations at which a tree's marks stop growing. */
@@ -55,7 +53,7 @@ export function makeModel({ answer, clusters, clusterOf, size, isDense }: ModelI
   const hasStars = starsTell(answer.papers);
   const root = answer.papers.find(({ side }) => side === 'root');
   const rootSlot = root === undefined ? null : slotOf(root.paper);
-  const kind = answer.kind === 'stemma' && size.width < outlineBelow ? 'outline' : answer.kind;
+  const kind = answer.kind === 'stemma' && size.width < narrowBelow ? 'outline' : answer.kind;
   const weightOf = markWeights(answer.papers.map(({ paper }) => paper));
   const looks = new Map(
     answer.papers.map((each): [string, NodeLook] => [
@@ -75,7 +73,7 @@ export function makeModel({ answer, clusters, clusterOf, size, isDense }: ModelI
       },
     ]),
   );
-  const laneHeight = minLaneHeight + (size.width < outlineBelow ? laneNameHeight : 0);
+  const laneHeight = minLaneHeight + (size.width < narrowBelow ? laneNameHeight : 0);
   const room = hasFlags ? Math.max(1, Math.floor((size.height - axisHeight) / laneHeight) - 1) : maxLanes;
   const lanes = lanesOf({ answer, clusters, clusterOf, size }, looks, Math.min(room, maxLanes));
   const pictureOf = (): Pick<MapModel, 'scene' | 'looks'> => {
@@ -112,7 +110,7 @@ function yearNote({ year }: Paper, label: string): string {
   return year === null || label.endsWith(String(year)) ? '' : String(year);
 }
 
-/** A landmark is cited within the field: worldwide counts favour manuals and papers of other fields, so they weigh little. */
+/** Ranks papers by their citations in the graph. Worldwide counts favour manuals and other fields, so they only add their logarithm. */
 function landmarkPicture(answer: Answer, looks: MapModel['looks'], lanes: Lanes, size: StageSize) {
   const papers = answer.papers.map(({ paper }) => ({
     id: paper.id,
@@ -125,7 +123,7 @@ function landmarkPicture(answer: Answer, looks: MapModel['looks'], lanes: Lanes,
       return flagWidth(looks.get(paper.id)!, measureOnCanvas, fieldFontSize);
     },
   }));
-  const options = { ...size, marginTop: axisHeight, gutter: size.width < outlineBelow ? 0 : gutter };
+  const options = { ...size, marginTop: axisHeight, gutter: size.width < narrowBelow ? 0 : gutter };
   const scene = landmarkLayout(papers, answer.citations, options);
   const dots = new Set(scene.nodes.flatMap(({ id, labelSide }) => (labelSide === 'auto' ? id : [])));
   const lookOf = (id: string, importance: number): NodeLook => ({
@@ -165,7 +163,7 @@ function fieldScene(answer: Answer, looks: ReadonlyMap<string, NodeLook>, lanes:
 
 /** On a narrow stage the highlighted and the most cited papers alone: all would be dots without names. */
 function fitting({ papers, highlighted }: Answer, { width, height }: StageSize): Answer['papers'] {
-  if (width >= outlineBelow) return papers;
+  if (width >= narrowBelow) return papers;
   const isHighlighted = ({ id }: Paper) => Number(highlighted?.has(id) === true);
   const ranked = [...papers].sort(
     (a, b) =>
@@ -184,7 +182,7 @@ function lanesOf({ answer, clusters, clusterOf, size }: ModelInput, looks: MapMo
   const themes = answer.themes?.map(
     (theme, at): LaneName => ({
       ...theme,
-      name: cutText(theme.name, size.width - besideHeading, (text) => measureOnCanvas(text, 13, true)),
+      name: cutText(theme.name, size.width - besideHeading, measureText(13, true)),
       slot: themeSlot(theme, at),
     }),
   );

@@ -31,6 +31,9 @@ export interface MapEvents {
   onDrawn(below: number): void;
 }
 
+/** In pixels. */
+const labelRoom = 160;
+
 export class MapView {
   readonly #cy: Core;
   readonly #host: HTMLElement;
@@ -48,6 +51,8 @@ export class MapView {
   #linked: Linked = { near: null, lines: [] };
   /** Where the reader dragged papers of a network. */
   readonly #dragged = new Map<string, Point>();
+  /** In pixels: how far the map has moved out from under the pane. */
+  #shift = 0;
   #frame = 0;
   #endGlide: (() => void) | null = null;
   #isMoved = true;
@@ -137,6 +142,7 @@ export class MapView {
   /** The whole field, or the tree at its own size from its upper edge: labels have to be readable. */
   fit(): void {
     if (this.#model === null) return;
+    this.#shift = 0;
     const { scene, kind, room } = this.#model;
     const { width, height } = this.#size();
     const zoom = isTree(kind) ? 1 : Math.min(1, room.width / scene.width, room.height / scene.height);
@@ -179,6 +185,24 @@ export class MapView {
     const { width, height } = this.#size();
     const by = (at: number, least: number, most: number) => (at < least ? least - at : at > most ? most - at : 0);
     this.#cy.panBy({ x: by(x, 30, width - 90), y: by(y, 50, height - 40) });
+  }
+
+  /** If the pane lies over a paper, moves the map left until the paper and its label are clear of it. */
+  uncover(id: string, pane: Element | null): void {
+    const place = this.placeOf(id);
+    // On a phone the pane is as wide as the stage, and leaves no room beside it.
+    const free = (pane?.getBoundingClientRect().left ?? 0) - this.#host.getBoundingClientRect().left;
+    if (place !== null && free > labelRoom && place.x > free) this.#shiftBy(free - labelRoom - place.x);
+  }
+
+  /** Takes back what `uncover` moved. */
+  moveBack(): void {
+    if (this.#shift !== 0) this.#shiftBy(-this.#shift);
+  }
+
+  #shiftBy(x: number): void {
+    this.#shift += x;
+    this.#cy.panBy({ x, y: 0 });
   }
 
   resize(): void {
@@ -241,7 +265,7 @@ export class MapView {
       paint(cleared(this.#under, viewport), groundShapes(model, viewport, colors));
       const [lines, labels] = [cleared(this.#lines, viewport), this.#labels!.ordinary(viewport)];
       paint(lines, this.#lineShapes, viewport);
-      // A label's own background fades with it.
+      // Lines are erased behind labels: when the labels fade, their backgrounds do too and would let the lines show.
       for (const { left, right, top, bottom } of labels) lines.clearRect(left, top, right - left, bottom - top);
       paint(
         cleared(this.#names, viewport),

@@ -1,11 +1,15 @@
 /** What is said of the paper under the pointer or the keyboard's cursor: beside it, and to screen readers. */
 import { useSignalEffect } from '@preact/signals';
-import type { Answer, AnswerPaper } from '../state/answer.ts';
+import { counted } from '../../graph/model/phrasing.ts';
+import { summaryInWords } from '../../graph/model/summary.ts';
+import type { Paper } from '../api/client.ts';
+import type { Point } from '../layouts/rounded-path.ts';
+import type { Answer } from '../state/answer.ts';
 import { clusterName } from '../state/belonging.ts';
 import { useExplorer } from '../state/context.ts';
+import { authorsLine } from '../state/paper-words.ts';
 import { whyShown } from '../state/why-shown.ts';
 import type { MapView } from './map-view.ts';
-import { PaperTip, spokenPaper, Tip } from './paper-tip.tsx';
 
 interface Props {
   readonly answer: Answer;
@@ -15,35 +19,66 @@ interface Props {
 
 export function PointedPaper({ answer, view, host }: Props) {
   const { hovered, clusters, clusterOf, actions } = useExplorer();
-  const find = (id: string | null): AnswerPaper | undefined =>
-    id === null ? undefined : answer.papers.find(({ paper }) => paper.id === id);
-  const subjectOf = (id: string): string | null => {
-    const number = clusterOf.peek().get(id);
-    const cluster = clusters.peek().find((each) => each.number === number);
-    return cluster === undefined ? null : clusterName(cluster);
+  const find = () => answer.papers.find(({ paper }) => paper.id === hovered.value);
+  const clusterNameOf = (id: string): string | undefined => {
+    const cluster = clusters.peek().find(({ number }) => number === clusterOf.peek().get(id));
+    return cluster && clusterName(cluster);
   };
   useSignalEffect(() => {
-    const pointed = find(hovered.value);
-    if (pointed === undefined || document.activeElement !== host.current) return;
-    const { paper } = pointed;
+    const paper = find()?.paper;
+    if (paper === undefined || document.activeElement !== host.current) return;
     const label = view?.model?.looks.get(paper.id)?.label ?? paper.title;
-    actions.announce(spokenPaper(paper, label, subjectOf(paper.id)));
+    actions.announce(spokenPaper(paper, label, clusterNameOf(paper.id)));
   });
-  const pointed = find(hovered.value);
-  const branch = pointed === undefined ? null : (view?.branchPlaceOf(pointed.paper.id) ?? null);
-  const place = branch ?? (pointed === undefined ? null : (view?.placeOf(pointed.paper.id) ?? null));
-  // A list beside the picture says the same already.
-  const isOnMap = host.current?.matches(':hover, :focus') === true;
-  if (pointed === undefined || place === null || host.current === null || !isOnMap) return null;
-  const { clientWidth: width, clientHeight: height } = host.current;
+  const pointed = find();
+  // While the pointer is in the list beside the picture, that list says the same already.
+  if (pointed === undefined || view === null || host.current?.matches(':hover, :focus') !== true) return null;
+  const { paper } = pointed;
+  const branch = view.branchPlaceOf(paper.id);
+  const place = branch ?? view.placeOf(paper.id);
+  if (place === null) return null;
   const why = whyShown(answer, pointed);
-  if (branch !== null && why !== null) return <Tip place={{ ...branch, width, height }}>{why}</Tip>;
+  const said = why ?? summaryInWords(paper);
   return (
-    <PaperTip
-      paper={pointed.paper}
-      subject={subjectOf(pointed.paper.id)}
-      why={why}
-      place={{ ...place, width, height }}
-    />
+    <div class="paper-tip" style={tipPosition(place, host.current)} aria-hidden="true">
+      {(branch === null || why === null) && (
+        <>
+          <strong dir="auto">{paper.title}</strong>
+          <span dir="auto">{authorsLine(paper.authors)}</span>
+          <span class="muted">{factsOf(paper, clusterNameOf(paper.id))}</span>
+        </>
+      )}
+      {said !== undefined && <span dir="auto">{said}</span>}
+    </div>
   );
+}
+
+/** Below the point, or above it in the lower part of the stage, and never beyond the stage's sides. */
+function tipPosition({ x, y }: Point, { clientWidth, clientHeight }: HTMLElement): Record<string, string> {
+  const left = `${Math.max(8, Math.min(x - 40, clientWidth - 316))}px`;
+  return y > clientHeight * 0.6 ? { left, bottom: `${clientHeight - y + 14}px` } : { left, top: `${y + 14}px` };
+}
+
+function factsOf({ year, venue, counts, status }: Paper, cluster: string | undefined): string {
+  const facts = [
+    year ?? 'no year known',
+    venue,
+    counts.worldwide !== undefined && `${counted(counts.worldwide, 'citation')} worldwide`,
+    `cited ${counts.citations} · builds on ${counts.references} here`,
+    status === 'stub' && 'known only from citations',
+    cluster,
+  ];
+  return facts.filter(Boolean).join(' · ');
+}
+
+function spokenPaper({ title, year, counts }: Paper, label: string, cluster: string | undefined): string {
+  const named = label === title ? label : `${label}: ${title}`;
+  const facts = [
+    named,
+    year ?? 'no year known',
+    `cited ${counts.citations}`,
+    `builds on ${counts.references}`,
+    cluster,
+  ];
+  return facts.filter(Boolean).join(', ');
 }

@@ -2,6 +2,7 @@
  * A map is a list of shapes. `paint` puts it on a canvas and `share/draw-picture.ts` writes it as SVG, so a saved picture is
  * the one on the page. Attributes have their names in SVG.
  */
+import type { Measure } from '../layouts/wrap-text.ts';
 export interface Viewport {
   readonly zoom: number;
   readonly panX: number;
@@ -74,6 +75,11 @@ export const measureOnCanvas: MeasureText = (text, size, isBold = false) => {
   }
   return width;
 };
+
+/** Measures texts in one font. */
+export function measureText(size: number, isBold = false): Measure {
+  return (text) => measureOnCanvas(text, size, isBold);
+}
 
 const paths = new WeakMap<Shape, Path2D>();
 

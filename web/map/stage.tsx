@@ -1,7 +1,7 @@
 /** The stage: the map, what is said beside the paper pointed at, and the papers without a year. */
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { StageSize } from '../layouts/scene.ts';
+import { useSize } from '../drawing/use-size.ts';
 import { drawnOf, listOf } from '../questions/list.ts';
 import { withExpanded } from '../questions/network.ts';
 import { withOpened, withThemeToggled } from '../questions/stemma.ts';
@@ -22,12 +22,14 @@ const keysHelp =
 
 /** Milliseconds for which the first picture waits for the subjects. It has one lane until they come. */
 const patience = 300;
+/** Milliseconds for which an opened paper stays where it is, so that the second click of a double click reaches it. */
+const doubleClick = 400;
 
 export function Stage({ question, answer }: Shown<Question, Answer>) {
   const explorer = useExplorer();
   const { papersRead, status, state, clusters, clusterOf, clustersSettled, hovered, named, ringed, actions } = explorer;
   const host = useRef<HTMLDivElement>(null);
-  const size = useSignal<StageSize | null>(null);
+  const size = useSize(host);
   const view = useSignal<MapView | null>(null);
   const below = useSignal(0);
   const isPatient = useSignal(true);
@@ -77,7 +79,7 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
         else if (parts === undefined) actions.ask(listOf({ subject }, drawnOf(asked.current)));
         else actions.select(parts[subject]!.members.filter((id) => map.placeOf(id) !== null));
       },
-      onBox: (ids) => actions.select([...state.peek().selected, ...ids]),
+      onBox: (ids) => actions.addSelected(ids),
       onDrawn: (papers) => {
         below.value = papers;
       },
@@ -85,28 +87,24 @@ export function Stage({ question, answer }: Shown<Question, Answer>) {
     view.value = map;
     // Saved images and the tests ask here what was drawn where.
     Object.assign(element, { stemmaMap: map });
-    const observer = new ResizeObserver(() => {
-      const { clientWidth: width, clientHeight: height } = element;
-      if (width === 0 || (size.peek()?.width === width && size.peek()?.height === height)) return;
-      map.resize();
-      size.value = { width, height };
-    });
-    observer.observe(element);
-    return () => {
-      observer.disconnect();
-      map.destroy();
-    };
+    return () => map.destroy();
   }, []);
+  useEffect(() => view.value?.resize(), [size.value]);
   useEffect(() => {
     if (model !== null) view.value?.show(model);
   }, [model, view.value]);
   useSignalEffect(() => {
     const { paper, selected } = state.value;
-    view.value?.mark({
-      ...{ cursor: hovered.value, focus: paper, named: named.value },
-      ...{ selected: new Set([...selected, ...ringed.value]), read: new Set(papersRead.value.keys()) },
-    });
+    const [ringedIds, read] = [new Set([...selected, ...ringed.value]), new Set(papersRead.value.keys())];
+    view.value?.mark({ cursor: hovered.value, focus: paper, named: named.value, selected: ringedIds, read });
   });
+
+  const open = state.value.paper;
+  useEffect(() => {
+    if (open === null) return view.value?.moveBack();
+    const timer = setTimeout(() => view.value?.uncover(open, document.querySelector('.pane')), doubleClick);
+    return () => clearTimeout(timer);
+  }, [open, model?.key]);
   useSignalEffect(() => {
     theme.value;
     view.value?.recolor();

@@ -56,8 +56,18 @@ function whyBuilt({ from, through }: System): string | null {
 
 function asPaper({ id, name, year, what, url }: System): Paper {
   return {
-    ...{ id: systemId(id), title: name, shortName: name, year, authors: [], venue: null, type: 'system' },
-    ...{ identifiers: {}, status: 'full', referencesStatus: 'unknown', counts: { references: 0, citations: 0 } },
-    ...{ adds: what, read: url === null ? [] : [url] },
+    id: systemId(id),
+    title: name,
+    shortName: name,
+    year,
+    authors: [],
+    venue: null,
+    type: 'system',
+    identifiers: {},
+    status: 'full',
+    referencesStatus: 'unknown',
+    counts: { references: 0, citations: 0 },
+    adds: what,
+    read: url === null ? [] : [url],
   };
 }

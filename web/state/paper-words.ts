@@ -1,5 +1,5 @@
 /** What panels say of a paper: authors, links, how much of its reference list is known. Text only; pure. */
-import { pictureLabel } from '../../graph/layout/picture-labels.ts';
+import { pictureLabel, pictureTitle } from '../../graph/layout/picture-labels.ts';
 import { distinctBy } from '../../graph/model/arrays.ts';
 import { surname } from '../../graph/model/name-parts.ts';
 import { nameInTitle } from '../../graph/model/paper-label.ts';
@@ -36,6 +36,11 @@ export function titleBeside({ title }: Pick<Paper, 'title'>, label: string): str
   if (label.toLowerCase().startsWith(title.toLowerCase())) return '';
   const rest = title.toLowerCase().startsWith(label.toLowerCase()) ? title.slice(label.length) : title;
   return /^[:\s–—-]/.test(rest) ? rest.replace(/^[:\s–—-]+/, '') : title;
+}
+
+/** The year and the title, as far as the label does not say them: "1978 · Time, Clocks, and the Ordering of Events". */
+export function noteBeside(paper: Paper, label: string): string {
+  return [label.endsWith(` ${paper.year}`) ? null : paper.year, pictureTitle(paper)].filter(Boolean).join(' · ');
 }
 
 /** "Diego Ongaro, John Ousterhout"; beyond `most`, "James C. Corbett, Jeffrey Dean and 24 others". */

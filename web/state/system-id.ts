@@ -20,7 +20,12 @@ export function paperIds(ids: readonly string[]): string[] {
 export function systemDetails(system: Paper): PaperDetails {
   return {
     ...system,
-    ...{ publishedOn: null, shortNames: [], abstract: null, url: null, reportedReferenceCount: null },
-    ...{ aliases: [], listedIn: [] },
+    publishedOn: null,
+    shortNames: [],
+    abstract: null,
+    url: null,
+    reportedReferenceCount: null,
+    aliases: [],
+    listedIn: [],
   };
 }

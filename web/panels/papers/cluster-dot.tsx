@@ -1,17 +1,16 @@
-/** A dot in the color of a paper's subject, as on the picture. */
+/** The color of a paper's cluster, in lists and drawings as on the map. */
 import { clusterSlots, slotColor } from '../../layouts/cluster-slots.ts';
 import { useExplorer } from '../../state/context.ts';
 import { isSystemId } from '../../state/system-id.ts';
 
-export function ClusterDot({ id }: { readonly id: string }) {
+/** Returns a function that gives the color as a CSS value. */
+export function usePaperColor(): (id: string) => string {
   const { clusterOf, clusters } = useExplorer();
-  const cluster = clusterOf.value.get(id);
-  const slot = cluster === undefined ? undefined : clusterSlots(clusters.value).get(cluster);
-  return (
-    <span
-      class={isSystemId(id) ? 'dot is-square' : 'dot'}
-      style={{ background: `var(${slotColor(slot)})` }}
-      aria-hidden="true"
-    />
-  );
+  const slots = clusterSlots(clusters.value);
+  return (id) => `var(${slotColor(slots.get(clusterOf.value.get(id) ?? -1))})`;
+}
+
+export function ClusterDot({ id }: { readonly id: string }) {
+  const background = usePaperColor()(id);
+  return <span class={isSystemId(id) ? 'dot is-square' : 'dot'} style={{ background }} aria-hidden="true" />;
 }

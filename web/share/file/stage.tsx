@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { FileContents } from '../../../graph/export/html-file.ts';
-import type { StageSize } from '../../layouts/scene.ts';
+import { useSize } from '../../drawing/use-size.ts';
 import { readColors } from '../../map/colors.ts';
 import { measureOnCanvas } from '../../map/shapes.ts';
 import { theme } from '../../theme/theme-switch.tsx';
@@ -21,16 +21,9 @@ interface Props {
 
 export function Stage({ contents, open, found, onOpen }: Props) {
   const host = useRef<HTMLDivElement>(null);
-  const size = useSignal<StageSize | null>(null);
+  const stage = useRef<HTMLElement>(null);
+  const size = useSize(stage);
   const toggled = useSignal<readonly number[]>([]);
-  useEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
-      const { width, height } = entry!.contentRect;
-      if (width > 0 && height > 0) size.value = { width, height };
-    });
-    observer.observe(host.current!.parentElement!);
-    return () => observer.disconnect();
-  }, []);
   const model = useMemo(
     () => (size.value === null ? null : modelOf(contents, size.value, toggled.value)),
     [contents, size.value, toggled.value],
@@ -69,10 +62,10 @@ export function Stage({ contents, open, found, onOpen }: Props) {
     }
   }, [model, open, found, theme.value]);
   return (
-    // The list beside it does the same for the keyboard.
-    // biome-ignore lint/a11y/useKeyWithClickEvents: see above
-    // biome-ignore lint/a11y/noStaticElementInteractions: see above
-    <div ref={host} class="file-picture" onClick={({ target }) => onClick(target as Element)} />
+    <main ref={stage} class="file-stage">
+      {/* biome-ignore lint/a11y: the list beside the picture does the same for the keyboard */}
+      <div ref={host} class="file-picture" onClick={({ target }) => onClick(target as Element)} />
+    </main>
   );
 }
 

@@ -83,9 +83,7 @@ export function Viewer({ contents }: { readonly contents: FileContents }) {
           />
         )}
       </section>
-      <main class="file-stage">
-        <Stage contents={contents} open={open.value} found={query.value === '' ? null : found.value} onOpen={show} />
-      </main>
+      <Stage contents={contents} open={open.value} found={query.value === '' ? null : found.value} onOpen={show} />
       <footer>
         <Selection contents={contents} selected={selected.value} onClear={() => (selected.value = new Set())} />
         <span class="muted">{contents.source}</span>

@@ -3,16 +3,11 @@ import { pictureLabels } from '../../../graph/layout/picture-labels.ts';
 import { counted } from '../../../graph/model/phrasing.ts';
 import { onlyBeside, restsOn } from '../../../graph/model/reasons-in-words.ts';
 import type { Comparison, Paper } from '../../api/client.ts';
-import type { CompareGroup, CompareItem } from '../../layouts/compare-layout.ts';
+import type { CompareGroup } from '../../layouts/compare-layout.ts';
 import type { Part } from '../../questions/compare.ts';
+import { noteBeside } from '../../state/paper-words.ts';
 
 export type SystemInUse = Comparison['systems']['both'][number];
-
-export interface ComparedItem extends CompareItem {
-  /** null: a system that no paper describes. */
-  readonly paper: string | null;
-  readonly isSystem: boolean;
-}
 
 const systemsOf = { onlyFirst: 'onlyFirst', buildOnBoth: 'both', onlySecond: 'onlySecond' } as const;
 const mostItems = 6;
@@ -44,7 +39,7 @@ export function systemsIn({ systems }: Pick<Comparison, 'systems'>, part: Part):
 }
 
 /** The best known papers and some systems, by year. */
-export function partGroup(answer: Comparison, part: Part): CompareGroup<ComparedItem> {
+export function partGroup(answer: Comparison, part: Part): CompareGroup {
   const papers = answer[part];
   const shown = new Set(papers.map(({ id }) => id));
   const systems = systemsIn(answer, part).filter(({ paper }) => paper === undefined || !shown.has(paper));
@@ -65,11 +60,16 @@ export function partingOf({ between }: Pick<Comparison, 'between'>): string {
   return step.takes === null ? step.says : `${step.says}: ${step.takes}`;
 }
 
-function papersAsItems(papers: readonly Paper[]): ComparedItem[] {
+function papersAsItems(papers: readonly Paper[]) {
   const labels = pictureLabels(papers);
-  return papers.map(({ id, year }) => ({ id, name: labels.get(id)!, year, paper: id, isSystem: false }));
+  return papers.map((paper) => {
+    const [{ id, year }, name] = [paper, labels.get(paper.id)!];
+    // A short name says what the paper is; an author and a year do not.
+    const note = paper.shortName === undefined ? noteBeside(paper, name) : String(year ?? '');
+    return { id, name, note, year, paper: id, isSystem: false };
+  });
 }
 
-function systemAsItem({ id, name, year, paper }: SystemInUse): ComparedItem {
-  return { id, name, year, paper: paper ?? null, isSystem: true };
+function systemAsItem({ id, name, year, paper }: SystemInUse) {
+  return { id, name, note: String(year ?? ''), year, paper: paper ?? null, isSystem: true };
 }

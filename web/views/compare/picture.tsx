@@ -1,39 +1,44 @@
 /** Two papers in the middle, what they rest on at the left, what was built on them at the right. */
-import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
-import { measureText } from '../../drawing/measure.ts';
-import { usePaperColor } from '../../drawing/paper-color.ts';
-import { type CompareScene, compareLayout, markRadius, partingLine } from '../../layouts/compare-layout.ts';
+import { Drawing, Lines, PaperShape } from '../../drawing/drawing.tsx';
+import {
+  type CompareScene,
+  compareLayout,
+  markRadius,
+  type PlacedItem,
+  partingLine,
+  textOffset,
+} from '../../layouts/compare-layout.ts';
+import { measureText } from '../../map/shapes.ts';
 import { Stage } from '../../map/stage.tsx';
+import { usePaperColor } from '../../panels/papers/cluster-dot.tsx';
 import { type CompareAnswer, type CompareQuestion, compareKind, type Part, parts } from '../../questions/compare.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
-import { type ComparedItem, partGroup, partingOf } from './groups.ts';
+import { partGroup, partingOf } from './groups.ts';
 
 export function ComparePicture({ question, answer }: Shown<CompareQuestion, CompareAnswer>) {
   if ('first' in answer) return <Stage question={question} answer={answer} />;
   const { of, and, papers } = answer;
-  const [first, second] = [of, and].map(({ papers: own }) => papers.find(({ id }) => id === own[0])?.id ?? null);
+  const ids = [of, and].map(({ papers: own }) => papers.find(({ id }) => id === own[0])?.id ?? null);
   return (
     <Drawing
       label={compareKind.title(question, answer)}
       legend="The grey band belongs to both. Dots: papers, in the color of their cluster. Squares: systems in use. The best known of each group are shown; a title opens all of them."
       draw={(size) => {
         const group = (part: Part) => partGroup(answer, part);
-        const scene = compareLayout(
-          {
-            names: [of.text, and.text],
-            restOn: [group('restsOnlyFirst'), group('common'), group('restsOnlySecond')],
-            buildOn: [group('onlyFirst'), group('buildOnBoth'), group('onlySecond')],
-            parting: partingOf(answer),
-          },
-          {
-            ...size,
-            isNarrow: size.width < narrowBelow,
-            measure: measureText(size.width < narrowBelow ? 12 : 13),
-            measureTitle: measureText(size.width < narrowBelow ? 12 : 13, 600),
-          },
-        );
-        return { ...scene, shapes: <Shapes question={question} scene={scene} ids={[first ?? null, second ?? null]} /> };
+        const input = {
+          names: [of.text, and.text],
+          restOn: [group('restsOnlyFirst'), group('common'), group('restsOnlySecond')],
+          buildOn: [group('onlyFirst'), group('buildOnBoth'), group('onlySecond')],
+          parting: partingOf(answer),
+        } as const;
+        const font = size.isNarrow ? 12 : 13;
+        const scene = compareLayout(input, {
+          ...size,
+          measure: measureText(font),
+          measureTitle: measureText(font, true),
+        });
+        return { ...scene, shapes: <Shapes question={question} scene={scene} ids={ids} /> };
       }}
     />
   );
@@ -41,7 +46,7 @@ export function ComparePicture({ question, answer }: Shown<CompareQuestion, Comp
 
 interface ShapesProps {
   readonly question: CompareQuestion;
-  readonly scene: CompareScene<ComparedItem>;
+  readonly scene: CompareScene;
   /** Of the two in the middle; null for topics. */
   readonly ids: readonly (string | null)[];
 }
@@ -57,38 +62,31 @@ function Shapes({ question, scene, ids }: ShapesProps) {
         <path key={path} d={path} class={`compare-line is-${side}`} />
       ))}
       {parting !== null && <line x1={first!.x} x2={second!.x} y1={first!.y} y2={second!.y} class="parting-line" />}
-      {marks.map(({ x, y, name, nameY }, at) => (
-        <Compared key={name} id={ids[at] ?? null} x={x} y={y} name={name} nameY={nameY} />
+      {marks.map((mark, at) => (
+        <Compared key={mark.name} id={ids[at] ?? null} {...mark} />
       ))}
       {parting !== null && <Parting {...parting} />}
-      {groups.map((group, at) => (
-        <g key={parts[at]}>
-          {/* biome-ignore lint/a11y/noStaticElementInteractions: the list beside the picture has buttons for the keyboard */}
-          <g class="group-title" onClick={() => actions.ask({ ...question, part: parts[at]! })}>
-            <Lines x={group.x} y={group.y} lines={[group.group.title]} class="strong" />
-            <Lines {...group.total} lines={[group.group.total]} class="note" />
+      {groups.map(({ side, third, x, y, title, total, totalAt, bracket, items }) => {
+        const part = parts[side === 'older' ? third : 3 + third]!;
+        return (
+          <g key={part}>
+            {/* biome-ignore lint/a11y/noStaticElementInteractions: the list beside the picture has buttons for the keyboard */}
+            <g class="group-title" onClick={() => actions.ask({ ...question, part })}>
+              <Lines x={x} y={y} lines={[title]} class="strong" />
+              <Lines {...totalAt} lines={[total]} class="note" />
+            </g>
+            {items.length > 0 && <path d={bracket} class={`compare-line is-bracket is-${side}`} />}
+            {items.map((item) => (
+              <Item key={item.id} {...item} />
+            ))}
           </g>
-          {group.items.length > 0 && (
-            <path d={group.bracket} class={`compare-line ${at < 3 ? 'is-older' : 'is-bracket'}`} />
-          )}
-          {group.items.map((placed) => (
-            <Item key={placed.item.id} {...placed} />
-          ))}
-        </g>
-      ))}
+        );
+      })}
     </>
   );
 }
 
-interface ComparedProps {
-  readonly id: string | null;
-  readonly x: number;
-  readonly y: number;
-  readonly name: string;
-  readonly nameY: number;
-}
-
-function Compared({ id, x, y, name, nameY }: ComparedProps) {
+function Compared({ id, x, y, name, nameY }: CompareScene['marks'][number] & { readonly id: string | null }) {
   const colorOf = usePaperColor();
   const shapes = (
     <>
@@ -99,7 +97,7 @@ function Compared({ id, x, y, name, nameY }: ComparedProps) {
   return id === null ? shapes : <PaperShape id={id}>{shapes}</PaperShape>;
 }
 
-function Parting({ x, y, width, height, lines }: NonNullable<CompareScene<ComparedItem>['parting']>) {
+function Parting({ x, y, width, height, lines }: NonNullable<CompareScene['parting']>) {
   return (
     <g class="parting">
       <rect x={x} y={y} width={width} height={height} rx={5} />
@@ -109,18 +107,18 @@ function Parting({ x, y, width, height, lines }: NonNullable<CompareScene<Compar
   );
 }
 
-function Item({ item, x, y, name, yearX }: CompareScene<ComparedItem>['groups'][number]['items'][number]) {
+function Item({ id, paper, isSystem, x, y, name, note, noteX }: PlacedItem) {
   const colorOf = usePaperColor();
   const shapes = (
     <>
-      {item.isSystem ? (
+      {isSystem ? (
         <rect x={x + 1} y={y - 4} width={8} height={8} class="system-mark" />
       ) : (
-        <circle cx={x + 5} cy={y} r={5} fill={colorOf(item.id)} />
+        <circle cx={x + 5} cy={y} r={5} fill={colorOf(id)} />
       )}
-      <Lines x={x + 17} y={y + 4.5} lines={[name]} />
-      {yearX !== null && <Lines x={yearX} y={y + 4.5} lines={[String(item.year)]} class="note" />}
+      <Lines x={x + textOffset} y={y + 4.5} lines={[name]} />
+      {note !== '' && <Lines x={noteX} y={y + 4.5} lines={[note]} class="note" />}
     </>
   );
-  return item.paper === null ? <g>{shapes}</g> : <PaperShape id={item.paper}>{shapes}</PaperShape>;
+  return paper === null ? <g>{shapes}</g> : <PaperShape id={paper}>{shapes}</PaperShape>;
 }

@@ -14,7 +14,7 @@ export function SideBySide({ answer }: { readonly answer: Comparison }) {
   if (first === undefined || second === undefined) return null;
   const builtOn = (part: 'onlyFirst' | 'onlySecond') => {
     const count = systemsIn(answer, part).length + systems.both.length;
-    return counted(count, 'system');
+    return count === 0 ? '' : counted(count, 'system');
   };
   const rows: readonly (readonly [string, string, string])[] = [
     ['Published', String(first.year ?? 'unknown'), String(second.year ?? 'unknown')],

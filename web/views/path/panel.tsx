@@ -4,7 +4,6 @@ import { useEffect } from 'preact/hooks';
 import { pictureLabel, pictureLabels, pictureTitle, withPictureLabels } from '../../../graph/layout/picture-labels.ts';
 import { summaryInList } from '../../../graph/model/summary.ts';
 import type { Paper, PathsAnswer } from '../../api/client.ts';
-import { usePaperColor } from '../../drawing/paper-color.ts';
 import { CopyBibtex } from '../../panels/copy-bibtex.tsx';
 import { Heading } from '../../panels/heading.tsx';
 import { Ask } from '../../panels/links.tsx';
@@ -22,6 +21,7 @@ import { chosenWay } from './chosen-way.ts';
 import { wayName, waysSummary } from './ways-in-words.ts';
 import './path.css';
 import { counted } from '../../../graph/model/phrasing.ts';
+import { usePaperColor } from '../../panels/papers/cluster-dot.tsx';
 
 export function PathPanel({ answer }: Shown<PathQuestion, PathsAnswer>) {
   const { actions } = useExplorer();

@@ -1,13 +1,15 @@
 /** The ways from one paper to another, time from left to right; on a phone from top to bottom. */
-import { pictureLabels, pictureTitle, withPictureLabels } from '../../../graph/layout/picture-labels.ts';
+import { pictureLabels, withPictureLabels } from '../../../graph/layout/picture-labels.ts';
 import type { PathsAnswer } from '../../api/client.ts';
-import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
-import { measureText } from '../../drawing/measure.ts';
-import { usePaperColor } from '../../drawing/paper-color.ts';
-import type { Size } from '../../drawing/use-size.ts';
+import { Drawing, Lines, PaperShape } from '../../drawing/drawing.tsx';
+
 import { type PathScene, pathLayout, pathLineHeight } from '../../layouts/path-layout.ts';
 import { outlineLineHeight, type PathOutline, pathOutline } from '../../layouts/path-outline.ts';
+import type { StageSize } from '../../layouts/scene.ts';
+import { measureText } from '../../map/shapes.ts';
+import { usePaperColor } from '../../panels/papers/cluster-dot.tsx';
 import { inTime, type PathQuestion, papersOnWays, pathKind, waysOf } from '../../questions/path.ts';
+import { noteBeside } from '../../state/paper-words.ts';
 import type { Shown } from '../../state/question.ts';
 import { chosenWay } from './chosen-way.ts';
 
@@ -23,7 +25,7 @@ export function PathPicture({ question, answer }: Shown<PathQuestion, PathsAnswe
       label={pathKind.title(question, answer)}
       legend={hasWay ? waysLegend : `No chain of citations leads from one to the other.${isApart ? '' : nearLegend}`}
       draw={(size) => {
-        if (size.width < narrowBelow) {
+        if (size.isNarrow) {
           const scene = outlineOf(answer, chains, size);
           return { ...scene, shapes: <Outline scene={isApart ? { ...scene, lines: [] } : scene} /> };
         }
@@ -43,27 +45,20 @@ function nearBoth({ connectors }: PathsAnswer): readonly (readonly string[])[] {
   return connectors.map(({ path }) => path).filter(({ length }) => length === 3);
 }
 
-function sceneOf(answer: PathsAnswer, chains: readonly (readonly string[])[], size: Size): PathScene {
+function sceneOf(answer: PathsAnswer, chains: readonly (readonly string[])[], size: StageSize): PathScene {
   const papers = new Map(answer.papers.map((paper) => [paper.id, paper]));
   const labels = pictureLabels(papersOnWays(answer));
   const steps = new Map(answer.steps.map((step) => [`${step.citing} ${step.cited}`, step]));
   return pathLayout(
     {
       chains,
-      paperOf: (id) => {
-        const paper = papers.get(id)!;
-        const name = labels.get(id)!;
-        return {
-          name,
-          note: [name.endsWith(` ${paper.year}`) ? null : paper.year, pictureTitle(paper)].filter(Boolean).join(' · '),
-        };
-      },
+      paperOf: (id) => ({ name: labels.get(id)!, note: noteBeside(papers.get(id)!, labels.get(id)!) }),
       stepOf: (newer, older) => {
         const { says = '', takes = null } = steps.get(`${newer} ${older}`) ?? {};
         return { says: `${withPictureLabels(says, answer.papers)}${takes === null ? '' : ':'}`, takes: takes ?? '' };
       },
     },
-    { ...size, measureName: measureText(15, 600), measureNote: measureText(13) },
+    { ...size, measureName: measureText(15, true), measureNote: measureText(13) },
   );
 }
 
@@ -94,9 +89,9 @@ function Ways({ scene: { marks, lines }, chosen }: { readonly scene: PathScene; 
   );
 }
 
-function outlineOf(answer: PathsAnswer, chains: readonly (readonly string[])[], { width }: Size): PathOutline {
+function outlineOf(answer: PathsAnswer, chains: readonly (readonly string[])[], { width }: StageSize): PathOutline {
   const labels = pictureLabels(papersOnWays(answer));
-  return pathOutline(chains, (id) => labels.get(id)!, { width, measure: measureText(12.5, 600) });
+  return pathOutline(chains, (id) => labels.get(id)!, { width, measure: measureText(12.5, true) });
 }
 
 function Outline({ scene: { marks, lines } }: { readonly scene: PathOutline }) {

@@ -1,10 +1,10 @@
 /** The plan as a family tree: the numbers of the list, years from left to right, stages as bands. */
 import { pictureTitle } from '../../../graph/layout/picture-labels.ts';
 import type { Plan } from '../../api/client.ts';
-import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
-import { measureText } from '../../drawing/measure.ts';
-import type { Size } from '../../drawing/use-size.ts';
+import { Drawing, type DrawingSize, Lines, PaperShape } from '../../drawing/drawing.tsx';
+
 import { type PlacedPaper, type PlanPaper, type PlanScene, planLayout } from '../../layouts/plan-layout.ts';
+import { measureText } from '../../map/shapes.ts';
 import type { PlanQuestion } from '../../questions/plan.ts';
 import { useExplorer } from '../../state/context.ts';
 import type { Shown } from '../../state/question.ts';
@@ -26,19 +26,18 @@ export function PlanPicture({ answer }: Shown<PlanQuestion, Plan>) {
       legend={legend.filter((part) => part !== false).join(' ')}
       draw={(size) => {
         const scene = sceneOf(answer, size);
-        return { ...scene, shapes: <Shapes plan={answer} scene={scene} isNarrow={size.width < narrowBelow} /> };
+        return { ...scene, shapes: <Shapes plan={answer} scene={scene} isNarrow={size.isNarrow} /> };
       }}
     />
   );
 }
 
-/** What a paper with a short name takes from its parent, if that is known. Counts are no such thing. */
+/** What a paper with a short name takes from its parent. Null if only counts of shared references or citers are known. */
 function takenBy({ paper, takes, evidence }: Plan['basis'][number]): string | null {
   return paper.shortName === undefined || evidence !== undefined ? null : takes;
 }
 
-function sceneOf({ stages, basis }: Plan, size: Size): PlanScene {
-  const isNarrow = size.width < narrowBelow;
+function sceneOf({ stages, basis }: Plan, size: DrawingSize): PlanScene {
   const labels = planLabels({ stages, basis });
   const planned = readingPlaces({ stages });
   const toPaper = (each: Plan['basis'][number]): PlanPaper => {
@@ -53,12 +52,7 @@ function sceneOf({ stages, basis }: Plan, size: Size): PlanScene {
       stages: stages.map(({ title, papers }) => ({ title, papers: papers.map(toPaper) })),
       basis: basis.map((each) => ({ ...toPaper(each), note: easier(each.toldBy) ?? toPaper(each).note })),
     },
-    {
-      ...size,
-      isNarrow,
-      measureName: measureText(isNarrow ? 12 : 13.5, isNarrow ? 400 : 600),
-      measureNote: measureText(12.5),
-    },
+    { ...size, measureName: size.isNarrow ? measureText(12) : measureText(13.5, true), measureNote: measureText(12.5) },
   );
 }
 
@@ -75,9 +69,7 @@ function Shapes({ plan, scene, isNarrow }: ShapesProps) {
   return (
     <>
       {scene.bands.map(({ title, top, bottom }, at) => (
-        <g key={title}>
-          <rect y={top} width="100%" height={bottom - top} class={at % 2 === 0 ? 'band is-odd' : 'band'} />
-        </g>
+        <rect key={title} y={top} width="100%" height={bottom - top} class={at % 2 === 0 ? 'band is-odd' : 'band'} />
       ))}
       <YearLines scene={scene} />
       {scene.branches.map(({ id, path }) => (

@@ -1,12 +1,12 @@
 /** A story from top to bottom: years, the main path with its key routes, and beside each paper the reason for its step. */
 import { pictureLabels, pictureTitle } from '../../../graph/layout/picture-labels.ts';
 import type { Story } from '../../api/client.ts';
-import { Drawing, Lines, narrowBelow, PaperShape } from '../../drawing/drawing.tsx';
-import { measureText } from '../../drawing/measure.ts';
-import { usePaperColor } from '../../drawing/paper-color.ts';
-import type { Size } from '../../drawing/use-size.ts';
+import { Drawing, type DrawingSize, Lines, PaperShape } from '../../drawing/drawing.tsx';
+
 import { storyLanes, storyLayout } from '../../layouts/story-layout.ts';
 import { cutText, wrapText } from '../../layouts/wrap-text.ts';
+import { measureText } from '../../map/shapes.ts';
+import { usePaperColor } from '../../panels/papers/cluster-dot.tsx';
 import { type StoryQuestion, storyKind } from '../../questions/story.ts';
 import type { Shown } from '../../state/question.ts';
 import { evidenceOf, reasonsOf } from './reasons.ts';
@@ -23,9 +23,8 @@ export function StoryPicture({ question, answer }: Shown<StoryQuestion, Story>) 
   );
 }
 
-function draw(story: Story, { width, height }: Size, colorOf: (id: string) => string) {
+function draw(story: Story, { width, height, isNarrow }: DrawingSize, colorOf: (id: string) => string) {
   const { papers, main, steps: links } = story;
-  const isNarrow = width < narrowBelow;
   const [left, laneWidth] = isNarrow ? [54, 10] : [96, 22];
   const lanes = storyLanes(
     papers.map(({ id }) => id),
@@ -36,7 +35,7 @@ function draw(story: Story, { width, height }: Size, colorOf: (id: string) => st
   const textX = left + laneWidth * alone + 20;
   const room = width - textX - 18;
   const labels = pictureLabels(papers);
-  const [measureName, measureNote] = [measureText(14.5, 600), measureText(13)];
+  const [measureName, measureNote] = [measureText(14.5, true), measureText(13)];
   const rows = papers.map((paper) => {
     const label = labels.get(paper.id)!;
     const name = cutText(label.includes('…') ? paper.title : label, room, measureName);

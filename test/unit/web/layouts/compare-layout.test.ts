@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type CompareInput, type CompareItem, compareLayout } from '../../../../web/layouts/compare-layout.ts';
+import { type CompareInput, compareLayout } from '../../../../web/layouts/compare-layout.ts';
 
 const measure = (text: string) => text.length * 6.5;
 const groupOf = (title: string, count: number) => ({
@@ -9,11 +9,13 @@ const groupOf = (title: string, count: number) => ({
   items: Array.from({ length: count }, (_, at) => ({
     id: `${title} ${at}`,
     name: `A paper of ${title}`,
-    year: 1990 + at,
+    note: `${1990 + at} · A title that is longer than a narrow column`,
+    paper: null,
+    isSystem: false,
   })),
 });
 const inputs = fc.tuple(...Array.from({ length: 6 }, () => fc.nat(9))).map(
-  ([a, b, c, d, e, f]): CompareInput<CompareItem> => ({
+  ([a, b, c, d, e, f]): CompareInput => ({
     names: ['Paxos', 'Raft'],
     restOn: [groupOf('first', a!), groupOf('both', b!), groupOf('second', c!)],
     buildOn: [groupOf('on first', d!), groupOf('on both', e!), groupOf('on second', f!)],
@@ -39,6 +41,7 @@ describe('the picture of two papers beside each other', () => {
             expect(each - ys[place]!).toBeGreaterThanOrEqual(18);
           });
           for (const { x, name } of items) expect(x + measure(name)).toBeLessThanOrEqual(width);
+          for (const { noteX, note } of items) expect(noteX + measure(note)).toBeLessThanOrEqual(width);
           expect(Math.max(...ys)).toBeLessThan(height);
         });
       }),
@@ -46,7 +49,7 @@ describe('the picture of two papers beside each other', () => {
   });
 
   it('joins a group to the papers that it belongs to, and an empty one to none', () => {
-    const count = (input: CompareInput<CompareItem>) => compareLayout(input, sizes[0]!).curves.length;
+    const count = (input: CompareInput) => compareLayout(input, sizes[0]!).curves.length;
     fc.assert(
       fc.property(inputs, (input) => {
         const expected = [input.restOn, input.buildOn].flatMap((thirds) =>
@@ -62,8 +65,17 @@ it('shortens long names in the titles of groups to their column', () => {
   const name = 'Attention Is All You Need, and More';
   const groups = [groupOf(`On ${name} only`, 2), groupOf('On both', 2), groupOf(`On ${name} only`, 2)] as const;
   const size = { width: 390, height: 320, isNarrow: true, measure, measureTitle: measure };
-  const { x, group } = compareLayout({ names: [name, name], restOn: groups, buildOn: groups, parting: '' }, size)
+  const { x, title } = compareLayout({ names: [name, name], restOn: groups, buildOn: groups, parting: '' }, size)
     .groups[3]!;
-  expect(group.title).toMatch(/^On Att.*… only$/);
-  expect(x + measure(group.title)).toBeLessThanOrEqual(size.width);
+  expect(title).toMatch(/^On Att.*… only$/);
+  expect(x + measure(title)).toBeLessThanOrEqual(size.width);
+});
+
+it.each(['older', 'newer'])('gives the room of an empty side to the titles of the %s papers', (side) => {
+  const [some, none] = [3, 0].map((count) => [groupOf('a', count), groupOf('b', count), groupOf('c', count)]);
+  const [restOn, buildOn] = side === 'older' ? [some, none] : [none, some];
+  const { groups, marks } = compareLayout({ names: ['Paxos', 'Raft'], restOn, buildOn, parting: '' }, sizes[0]!);
+  expect(groups.map((group) => group.side)).toEqual([side, side, side]);
+  expect(groups[0]!.items[0]!.note).toBe(some[0].items[0].note);
+  expect(marks[0]!.x < groups[0]!.x).toBe(side === 'newer');
 });

@@ -124,3 +124,15 @@ function boxOf({ x, y, lines }: TextBlock): Box {
 function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
+
+it('puts a path of one step in the middle of the stage, with whole titles', () => {
+  const note = 'The Posttraumatic Stress Disorder Checklist for DSM-5: Development and Initial Psychometric Evaluation';
+  const { marks } = pathLayout(
+    { chains: [['a', 'b']], paperOf: (name) => ({ name, note }), stepOf: () => ({ says: 'b cites a', takes: '' }) },
+    { width: 1040, height: 800, measureName: measure, measureNote: measure },
+  );
+  for (const mark of marks) {
+    expect(mark.note.lines.join(' ')).toBe(note);
+    expect(Math.abs(mark.y - 400)).toBeLessThan(40);
+  }
+});
