@@ -25,7 +25,7 @@ export interface Online {
   readonly limits: { readonly inAll: number; readonly perPaper: number };
   /** Nothing is asked over the network. */
   readonly offline: boolean;
-  /** It is on this machine, so it is asked offline too. */
+  /** Zotero runs on this machine, so it is asked offline too. */
   readonly zotero: Zotero;
   /** For the journal: everything else that the result depends on. */
   readonly inputs: readonly string[];

@@ -61,7 +61,7 @@ export async function copyDemo(
     const prepared = JSON.parse(await readFile(join(folder, 'demo.json'), 'utf8')) as PreparedDemo;
     if (prepared.data !== dataHash(plan ?? (await bundledPlan()))) return null;
     await copyToNewFile(join(folder, 'stemma.db'), library);
-    // Without these, the first questions only take longer.
+    // The snapshot and the clusters are optional: without them the first questions only take longer.
     await copyCache(folder, dirname(library)).catch(() => {});
     return prepared;
   } catch {

@@ -8,7 +8,7 @@ let given: { readonly workspace: string; readonly commands: RegExp } | undefined
 
 /** From now on, printed commands name this workspace, unless they name one themselves. */
 export function nameWorkspaceInCommands(workspace: string | undefined, commands: readonly string[]): void {
-  // A title can have the word "stemma" too, so it counts only where messages begin a command.
+  // A title can contain the word "stemma" too. Match it only at the start of a line or sentence, or after "run", "then", "with" or `.
   const pattern = `(?<=^ *|[:.?] |\`|\\b(?:[Rr]un|then|with) )stemma(?= (?:${commands.join('|')})\\b(?!.*--workspace))`;
   given = workspace === undefined ? undefined : { workspace, commands: new RegExp(pattern, 'gm') };
 }

@@ -63,7 +63,7 @@ function answer(route: AnyRoute, context: ServerContext, kept: KeptAnswers, time
       return new TextReply(hidePaths(JSON.stringify(reply)), 'json', null);
     };
     const signal = requestSignal(response, timeLimitMs);
-    // A list may be a collection, which changes while the graph does not.
+    // Never cache an answer that depends on a list: it may be a collection, whose changes do not raise the graph's version.
     const isKept = route.isKept === true && !('list' in request.query || 'notIn' in request.query);
     const reply = await (isKept ? kept.get(request.url, ask, signal) : ask(signal));
     if (reply instanceof EventsReply) return sendEvents(reply, request, response, hidePaths);

@@ -1,4 +1,5 @@
 /** WCAG 2.2 AA by axe in each theme, state and width, and that nothing sticks out of a narrow screen. */
+import type { Page } from '@playwright/test';
 import { box, expect, open, panel, paxos, picture, raft, test, violations } from './support.ts';
 
 const states: readonly (readonly [string, string])[] = [
@@ -18,32 +19,35 @@ const states: readonly (readonly [string, string])[] = [
   ['stemma', `/?stemma=${paxos}&way=both#selected=${raft}`],
 ];
 
-for (const theme of ['light', 'dark'] as const) {
-  test.describe(`in ${theme} colors`, () => {
-    test.use({ colorScheme: theme });
-    for (const [state, address] of states) {
-      test(`${state} has no violation`, async ({ page }) => {
-        await open(page, address);
-        await picture(page, `${state.replaceAll(' ', '-')}-${theme}`);
-        expect(await violations(page)).toEqual([]);
-      });
-    }
+/** Checks what is shown in both themes. The page follows the system's theme at once, so it is loaded only once. */
+async function checkThemes(page: Page, name: string): Promise<void> {
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+    await picture(page, `${name.replaceAll(' ', '-')}-${colorScheme}`);
+    expect(await violations(page), `in ${colorScheme} colors`).toEqual([]);
+  }
+}
 
-    test('search and open details have no violation', async ({ page }) => {
-      await open(page, `/?paper=${paxos}`);
-      // Parts of the panel come later, and would shift the places of the others.
-      await page.waitForLoadState('networkidle');
-      await expect(panel(page).getByRole('heading', { name: 'Systems built on it' })).toBeVisible();
-      for (const summary of await panel(page).locator('summary').all()) await summary.click();
-      await expect(panel(page).locator('.neighbours li').first()).toBeVisible();
-      await box(page).fill('paxos');
-      await expect(page.locator('.search-option').first()).toBeVisible();
-      await page.keyboard.press('ArrowDown');
-      await picture(page, `search-${theme}`);
-      expect(await violations(page)).toEqual([]);
-    });
+for (const [state, address] of states) {
+  test(`${state} has no violation in either theme`, async ({ page }) => {
+    await open(page, address);
+    await checkThemes(page, state);
   });
 }
+
+test('search and open details have no violation in either theme', async ({ page }) => {
+  await open(page, `/?paper=${paxos}`);
+  // Parts of the panel come later, and would shift the places of the others.
+  await page.waitForLoadState('networkidle');
+  await expect(panel(page).getByRole('heading', { name: 'Systems built on it' })).toBeVisible();
+  for (const summary of await panel(page).locator('summary').all()) await summary.click();
+  await expect(panel(page).locator('.neighbours li').first()).toBeVisible();
+  await box(page).fill('paxos');
+  await expect(page.locator('.search-option').first()).toBeVisible();
+  await page.keyboard.press('ArrowDown');
+  await checkThemes(page, 'search');
+});
 
 for (const [width, height] of [
   [1024, 768],
@@ -77,6 +81,12 @@ test('the theme can be changed and stays', async ({ page }) => {
   await page.getByRole('button', { name: 'Change to dark colors' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
   await page.reload();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+});
+
+test('the page opens in the dark theme of the system', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.goto('/?saved=');
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
 

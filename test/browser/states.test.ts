@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Route } from '@playwright/test';
 import { type Served, serve } from './served.ts';
 import {
   box,
@@ -84,13 +85,11 @@ test('an answer too large for one picture says how many are shown, and gives the
 });
 
 test('waiting shows, and the answer replaces it', async ({ page }) => {
-  await page.route('**/api/stemma?**', async (route) => {
-    await new Promise((done) => setTimeout(done, 1500));
-    await route.continue();
-  });
+  const asked = new Promise<Route>((resolve) => void page.route('**/api/stemma?**', resolve));
   await page.goto(`/?stemma=${raft}`);
   await expect(page.getByText('Loading …')).toBeVisible();
   await picture(page, 'state-loading');
+  await (await asked).continue();
   await ready(page);
   await expect(page.getByText('Loading …')).toHaveCount(0);
 });

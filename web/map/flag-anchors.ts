@@ -7,7 +7,7 @@ import type { MeasureText } from './shapes.ts';
 
 /** In pixels: the widest title of a flag. */
 const titleWidth = 184;
-/** Papers of a lane that try for a flag, for each row of flags and step of zoom. */
+/** How many of a lane's other papers are tried for a flag. It is multiplied by the rows of flags and the square of the zoom. */
 const tries = 6;
 
 export function flagWidth({ label, title }: NodeLook, measure: MeasureText, size: number): number {

@@ -58,7 +58,7 @@ export interface LaneHeading extends Box {
 export function laneHeadings(model: MapModel, view: Viewport, colors: MapColors, measure: MeasureText): LaneHeading[] {
   const { zoom, panY } = view;
   const edge = model.scene.years.length === 0 ? 0 : axisHeight;
-  // Zooming in moves the papers under the names, which then take one line.
+  // Zoomed in, papers reach into the column of lane names. Each name then takes one line, so that it covers few of them.
   const gutter = zoom > 1.2 ? 0 : (model.scene.flags?.gutter ?? 0);
   // A theme's name stands right of the trunk that comes down from the root.
   const [left, margin, size] = isThemed(model) ? [26, 6, 13] : gutter > 0 ? [8, 7, 12] : [6, 1, 11];
@@ -85,7 +85,7 @@ export function laneHeadings(model: MapModel, view: Viewport, colors: MapColors,
     ];
     if (action !== '')
       shapes.push({ ...text(nameEnd + 10, 0), size: size - 1, runs: [{ text: action, fill: colors.accent }] });
-    // Held at the edge of the stage, over papers.
+    // A name that is pinned to the edge of the stage lies over papers, so it gets a background.
     if (top > own + 1 || view.panX < 0)
       shapes.unshift({ shape: 'rect', x: 0, y: top, width: right + 4, height, fill: colors.canvas, opacity: 0.9 });
     return { cluster, left: 0, right, top, bottom: top + height, shapes };

@@ -146,7 +146,7 @@ export class MapView {
     const { scene, kind, room } = this.#model;
     const { width, height } = this.#size();
     const zoom = isTree(kind) ? 1 : Math.min(1, room.width / scene.width, room.height / scene.height);
-    // Flags keep their size, so they need the room that they have now.
+    // A map of landmarks cannot be zoomed out: its flags keep their size and would overlap.
     this.#cy.minZoom(scene.flags === undefined ? Math.min(0.4, zoom * 0.8) : zoom);
     const isMirrored = kind === 'stemma' && scene.nodes.some(({ labelSide }) => labelSide === 'left');
     // A tree that is larger than the stage begins with its root in view.

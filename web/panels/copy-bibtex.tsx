@@ -8,7 +8,7 @@ import type { Explorer } from '../state/explorer.ts';
 import { isSystemId } from '../state/system-id.ts';
 import { copyText, saveFile } from './tray/hand-over.ts';
 
-/** Names and file endings of the formats whose id is not both. */
+/** The name and file ending of a format. For any other, such as `ris`, both follow from its id. */
 const formats: Readonly<Record<string, readonly [name: string, ending: string]>> = {
   bibtex: ['BibTeX', 'bib'],
   biblatex: ['BibLaTeX', 'bib'],
@@ -40,7 +40,7 @@ export function Download({ format = 'bibtex', name = 'stemma', ...props }: Props
 export async function downloadAnswer(explorer: Explorer, { question, export: format }: SaidQuestion): Promise<void> {
   const { status, papers, saved } = explorer;
   if (format === undefined) return;
-  // One paper opens in the pane, beside the answer that was there.
+  // A question about one paper only opens the pane, so export that paper and not the answer that is shown.
   if (question.ask === 'paper' && question.of.kind === 'paper')
     return saved.change(() => download(explorer, question.of.papers, format));
   let stop = (): void => {};

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 interface Props {
   readonly label: string;
-  /** A function gets the means to close the card. */
+  /** The content of the card, or a function that gets `close` and returns it. */
   readonly children: ComponentChildren | ((close: () => void) => ComponentChildren);
 }
 

@@ -4,7 +4,7 @@ import { addCount } from '../../graph/model/group-by.ts';
 import { stopWords } from '../../graph/model/words.ts';
 import { type AddedList, groupsOf } from './added-lines.ts';
 
-/** By the number of words: a phrase says more than its words, and is rarer. */
+/** The weights of phrases of one, two and three words. Longer phrases are rarer and say more, so each occurrence counts more. */
 const weights = [1, 2.2, 2.8];
 
 /** Returns the title of a single list that a person gave it, else the phrase that most titles of the papers share. */

@@ -25,7 +25,7 @@ export function createSaved(): Saved {
     ids: computed(() => new Set(collections.value.flatMap(({ papers }) => papers))),
     failed,
     async load() {
-      // The answer reports a server that is gone; a server without the library has no collections.
+      // Ignore a failure: the request for the shown answer reports a server that is gone.
       collections.value = await savedApi.collections().catch(() => collections.peek());
     },
     async change(change) {

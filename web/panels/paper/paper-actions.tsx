@@ -59,7 +59,7 @@ export function PaperQuestions({ details }: { readonly details: PaperDetails }) 
   const { id } = details;
   const expanded = withExpanded(state.value.question, [id]);
   const questions = [
-    // The sections below lead to family trees.
+    // Family trees are left out: "What it builds on" and "What builds on it" have buttons for them.
     ...offers(details).filter(({ question }) => question.ask !== 'stemma'),
     {
       says: expanded === null ? 'Show its network' : 'Add its neighbours',

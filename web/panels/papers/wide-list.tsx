@@ -30,11 +30,11 @@ interface Props {
   readonly label: string;
   /** What the answer's own order is called. */
   readonly order: string;
-  /** Given where the server leaves out a list's papers, so that others take their place. */
+  /** Given if the server leaves out the chosen list and fills the answer up again. Otherwise the rows are filtered here. */
   readonly notIn?: NotInChoice;
 }
 
-/** Starts without a filter for each new label. */
+/** Resets its filter and order when the label changes. */
 export function WideList(props: Props) {
   return <FilteredList key={props.label} {...props} />;
 }

@@ -20,7 +20,7 @@ export function Note({ details: { id, note = '' } }: { readonly details: PaperDe
     clearTimeout(timer.current);
     void saved.change(async () => {
       if (!unsent.has(id)) return;
-      // Without the token an earlier note was hidden. It must not be overwritten.
+      // The server hides notes from a reader without the token. Once the token is given, append to a stored note instead of replacing it.
       const [now, isNewToken] = [keptToken(), keptToken() !== token.current];
       const earlier = isNewToken && note === '' ? (await api.paper(id)).note : undefined;
       token.current = now;

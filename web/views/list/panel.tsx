@@ -42,7 +42,7 @@ export function ListPanel({ question, answer }: Shown<ListQuestion, ListAnswer>)
   const ids = [...new Set(groups.flatMap((group) => group.papers.map(({ paper }) => paper.id)))];
   const collection = typeof question.of === 'object' && 'saved' in question.of ? question.of.saved : '';
   const chosen = useSignal<'papers' | 'lines' | null>(null);
-  // An export is all papers; a curated list has talks, blogs and open lines too.
+  // A list with talks, blogs or unmatched lines opens line by line; one that has only papers opens as papers.
   const tab = chosen.value ?? (readingList?.items.some(({ status }) => status !== 'matched') ? 'lines' : 'papers');
   const isByLine = readingList !== null && tab === 'lines';
   return (
