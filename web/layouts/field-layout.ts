@@ -33,9 +33,9 @@ export interface FieldOptions extends StageSize {
 }
 
 /** Least height of a row whose names do not meet those above and below. */
-const labelHeight = 14;
+export const labelHeight = 14;
 /** From the edge of a mark to its name. */
-const labelOffset = 3;
+export const labelOffset = 3;
 const labelGap = 3;
 const marginLeft = 6;
 /** For the names of the newest papers. */

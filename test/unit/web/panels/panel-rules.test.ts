@@ -1,5 +1,6 @@
 /** The rules behind the panels: what is said, in which order, and which key leads where. */
 import { describe, expect, it } from 'vitest';
+import { identifierLinks, webAddress } from '../../../../graph/model/paper-links.ts';
 import type { Paper } from '../../../../web/api/client.ts';
 import { entryReason, sectionsOf } from '../../../../web/panels/lists/entry-words.ts';
 import { answerSize, provisional } from '../../../../web/panels/papers/answer-words.ts';
@@ -8,12 +9,10 @@ import type { Answer, AnswerPaper } from '../../../../web/state/answer.ts';
 import {
   authorsLine,
   factsLine,
-  identifierLinks,
   namedTitle,
   readingAddresses,
   referencesKnown,
   saidBy,
-  webAddress,
 } from '../../../../web/state/paper-words.ts';
 import { whyListed, whyShown } from '../../../../web/state/why-shown.ts';
 
