@@ -191,7 +191,8 @@ test('back and forward walk the way that was taken', async ({ page }) => {
 });
 
 test('the parts of a question can be changed', async ({ page }) => {
-  await open(page, `/?stemma=${raft}`);
+  // A tree by themes lists its themes, not its papers.
+  await open(page, `/?stemma=${raft}&layout=dense`);
   await page.getByLabel('Direction').selectOption('What it builds on');
   await expect(page.getByRole('heading', { name: 'What Raft builds on' })).toBeVisible();
   await page.getByLabel('Distance').selectOption('3 citations away');

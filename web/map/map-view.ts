@@ -31,7 +31,7 @@ export interface MapEvents {
   onDrawn(below: number): void;
 }
 
-/** In pixels. */
+/** In pixels: kept free right of a paper that is moved out from under the pane. */
 const labelRoom = 160;
 
 export class MapView {
@@ -192,7 +192,8 @@ export class MapView {
     const place = this.placeOf(id);
     // On a phone the pane is as wide as the stage, and leaves no room beside it.
     const free = (pane?.getBoundingClientRect().left ?? 0) - this.#host.getBoundingClientRect().left;
-    if (place !== null && free > labelRoom && place.x > free) this.#shiftBy(free - labelRoom - place.x);
+    const room = this.#places.get(id)?.labelSide === 'left' ? labelRoom / 4 : labelRoom;
+    if (place !== null && free > labelRoom && place.x > free) this.#shiftBy(free - room - place.x);
   }
 
   /** Takes back what `uncover` moved. */
