@@ -11,7 +11,7 @@ import { areCurated, type PaperFacts } from '../../lineage/facts/paper-facts.ts'
 import type { GraphStore } from '../../store/graph-store.ts';
 import type { LoadedGraph } from '../memory/loaded-graph.ts';
 import { VersionCache } from '../memory/version-cache.ts';
-import { headingOf } from './clusters/group-names.ts';
+import { debug, headingOf } from './clusters/group-names.ts';
 import { groupTexts, withProperNames } from './clusters/group-texts.ts';
 
 /** A smaller tree is read at a glance. */
@@ -74,7 +74,7 @@ async function findThemes(
   const names = isCurated
     ? topicFits(facts, all)
     : phraseFits(graph, facts.texts, [all], candidatePhrases([await groupTexts(store, graph, all)], candidates));
-  const chosen = chooseThemes(names, nearestPapers(citationVectors(graph, all), neighbours));
+  const chosen = chooseThemes(names, nearestPapers(citationVectors(graph, all), neighbours), debug);
   const themes = [...chosen].map(([name, places]) => {
     const papers = places.map((at) => all[at]!);
     const members = new Set(papers);

@@ -3,13 +3,10 @@
  * that a name fits. A name marks a line of work if its papers are also close by citations, which those of "risk factors" are not.
  * `npm run bench:themes` measures a change.
  */
-import { debuglog } from 'node:util';
 import { groupBy } from '../../model/group-by.ts';
 import { isAlike, minLift } from '../clusters/group-phrases.ts';
 import type { Neighbour } from '../clusters/paper-vectors.ts';
 import type { PhraseFit } from '../clusters/phrase-fits.ts';
-
-const debug = debuglog('stemma-names');
 
 export const themeCount = { min: 3, max: 12 } as const;
 /** A theme has at least this many papers, and this share of the tree. */
@@ -38,9 +35,14 @@ interface Candidate {
  * Adds the name that says most beyond those chosen so far, until none adds enough. A paper goes to the name that says most of it,
  * so a narrow name can take papers from a broad one.
  * @param names measured on one group: the papers of the tree
+ * @param log receives the best candidates for each theme
  * @returns the places of each theme's papers
  */
-export function chooseThemes(names: readonly PhraseFit[], neighbours: Neighbours): Map<PhraseFit, number[]> {
+export function chooseThemes(
+  names: readonly PhraseFit[],
+  neighbours: Neighbours,
+  log?: (text: string) => void,
+): Map<PhraseFit, number[]> {
   const minPapers = Math.max(minSize.papers, minSize.share * neighbours.length);
   const owners = neighbours.map((): Candidate | undefined => undefined);
   const gainOf = (candidate: Candidate) => {
@@ -62,7 +64,7 @@ export function chooseThemes(names: readonly PhraseFit[], neighbours: Neighbours
       // An acronym and its long form have the same gain; the long form comes first.
       .sort((a, b) => b.gain - a.gain || b.candidate.name.spelling.length - a.candidate.name.spelling.length);
     if (offers[0] === undefined) break;
-    if (debug.enabled) debug('theme %d:%s', chosen.length + 1, offers.slice(0, 5).map(explain).join(''));
+    log?.(`theme ${chosen.length + 1}:${offers.slice(0, 5).map(explain).join('')}`);
     const { candidate, papers } = offers[0];
     chosen.push(candidate);
     for (const at of papers) owners[at] = candidate;

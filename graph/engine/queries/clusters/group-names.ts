@@ -15,7 +15,7 @@ import { groupTexts, withProperNames } from './group-texts.ts';
 
 type TopicFacts = Pick<PaperFacts, 'topics'>;
 
-const debug = debuglog('stemma-names');
+export const debug = debuglog('stemma-names');
 
 const maxTerms = 3;
 /** Topics are added to a name until they cover this share of its papers. */
