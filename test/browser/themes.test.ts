@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { runCli } from '../support/run-cli.ts';
+import { citation, storedPaper } from '../support/store-fixtures.ts';
 import { themedField } from '../support/themed-field.ts';
 import { type Served, serve } from './served.ts';
 import { expect, open, picture, ready, rows, saved, test, violations } from './support.ts';
@@ -17,6 +18,14 @@ test.describe.configure({ timeout: 180_000 });
 test.beforeAll(async () => {
   home = mkdtempSync(join(tmpdir(), 'stemma-themes-'));
   const { papers, citations } = themedField();
+  // A second tree, of more papers than the usual limit.
+  papers.push(storedPaper('x:large', { title: 'A theory of soils', year: 1990 }));
+  for (let at = 0; at < 120; at++) {
+    const title = `Study ${at} on ${['root fungi', 'wind erosion', 'peat bogs'][at % 3]}`;
+    papers.push(storedPaper(`x:soil${at}`, { title, year: 1991 + (at >> 2) }));
+    citations.push(citation(`x:soil${at}`, 'x:large'));
+    if (at >= 3) citations.push(citation(`x:soil${at}`, `x:soil${at % 3}`));
+  }
   const idOf = (id: string) => `https://openalex.org/W${1000 + papers.findIndex((paper) => paper.id === id)}`;
   const works = papers.map(({ id, title, year, authors }) => ({
     ...{ id: idOf(id), title, display_name: title, publication_year: year, type: 'article' },
@@ -66,6 +75,16 @@ test('a tree opens with its themes, a theme opens to all its papers, and the den
   await page.getByRole('button', { name: 'Show as one tree' }).click();
   await expect(rows(page)).toHaveCount(40);
   await expect(page.getByRole('button', { name: 'Show by themes' })).toBeFocused();
+});
+
+test('a large tree is requested once, and its themes have all their papers', async ({ page }) => {
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(new URL(request.url()).pathname));
+  await open(page, `${server.url}/?stemma=openalex:W${1000 + themedField().papers.length}`);
+  await expect(theme(page, 'Peat bogs')).toContainText('40 papers');
+  expect(requests.filter((path) => path === '/api/stemma')).toHaveLength(1);
+  await page.getByRole('button', { name: 'Peat bogs', exact: true }).click();
+  await expect(rows(page)).toHaveCount(40);
 });
 
 test('a theme, and what the filter leaves, is BibTeX in one click', async ({ page }) => {

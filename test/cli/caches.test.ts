@@ -7,7 +7,7 @@ import { holdEngine } from '../../app/held-engine.ts';
 import { openEngine, openStore } from '../../graph/index.ts';
 import { numberOf } from '../standin/seeded.ts';
 import { wosExport } from '../support/made-exports.ts';
-import { runCli } from '../support/run-cli.ts';
+import { runCli, servedAt, startCli } from '../support/run-cli.ts';
 import { seed } from '../support/seed.ts';
 import { temporaryFolder } from '../support/temporary-store.ts';
 import { themedField } from '../support/themed-field.ts';
@@ -28,6 +28,13 @@ async function answersOf(engine) {
     withStubs: await engine.clusters({ stubs: true }),
     tree: await engine.stemma({ ids, direction: 'descendants', limit: 30 }),
   };
+}
+
+async function serve(home) {
+  const server = startCli(['serve', '--port', '0'], { home, env: { LOG_LEVEL: 'error' } });
+  onTestFinished(() => new Promise((resolve) => server.once('close', resolve).kill()));
+  const url = await servedAt(server);
+  return { url, get: async (path) => (await fetch(url + path)).json() };
 }
 
 it('answers after each ingest, decision and restore as an engine without caches does', async () => {
@@ -59,6 +66,8 @@ it('answers after each ingest, decision and restore as an engine without caches 
   const config = readConfig({ STEMMA_HOME: home });
   const running = await holdEngine(config);
   onTestFinished(() => running.close());
+  const { get } = await serve(home);
+  const roots = [0, 1, 2].map((n) => `id=doi:${doi(n)}`).join('&');
   const order = [0, 1].flatMap((round) =>
     Object.keys(steps).sort((a, b) => numberOf(seed, round, a) - numberOf(seed, round, b)),
   );
@@ -71,10 +80,27 @@ it('answers after each ingest, decision and restore as an engine without caches 
     expect(await answersOf((await restarted.current()).engine), `${name}, restarted`).toEqual(fresh);
     await restarted.close();
     expect(await answersOf(engine), name).toEqual(fresh);
+    // The server also keeps whole responses.
+    expect(await get('api/clusters?stubs=true'), `${name}, served`).toEqual(fresh.withStubs);
+    const { papers, themes } = await get(`api/stemma?${roots}&direction=descendants&limit=30`);
+    expect({ ...fresh.tree, papers, themes }, `${name}, served`).toEqual(fresh.tree);
     expect(fresh.tree.themes.length).toBeGreaterThan(2);
     seen.add(JSON.stringify(fresh));
   }
   expect(seen.size).toBeGreaterThan(3);
+});
+
+it('finds and keeps the clusters after an ingest in the server, before anybody asks', async () => {
+  const home = await temporaryFolder();
+  await runCli(['demo', 'remove'], { home });
+  const { url } = await serve(home);
+  const body = JSON.stringify({ name: 'records.txt', text: `${header}${records.join('')}EF\n` });
+  await fetch(`${url}api/lists`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
+  const kept = async () => {
+    const names = (await readdir(home)).filter((name) => name.endsWith('.clusters'));
+    return (await Promise.all(names.map((name) => readFile(join(home, name), 'latin1')))).join();
+  };
+  await expect.poll(kept, { timeout: 60_000, interval: 250 }).toContain(doi(119));
 });
 
 async function keptField() {
