@@ -95,7 +95,7 @@ export interface ListsOptions {
 export async function listsPlan(lists: readonly (string | TextInput)[], options: ListsOptions): Promise<IngestPlan> {
   const given = [
     ...(await readGivenLists(lists, options)),
-    ...(options.posted === undefined ? [] : [await readPostedList(options.posted, options)]),
+    ...(options.posted === undefined ? [] : await readPostedLists(options.posted, options)),
   ];
   const files = [bundledBibliographies(), ...(options.bibliographies ?? [])]
     .map((path, at) => ({ path, name: sourceName(path, at) }))
@@ -224,12 +224,18 @@ export function fetchOptions(allowPrivate = false) {
   return { userAgent: `Stemma/${packageVersion()}`, ...(allowPrivate && { permits: () => true, plainHttp: true }) };
 }
 
-/** A list that was sent to the server as text, or by its address. */
-async function readPostedList(path: string, options: ListsOptions): Promise<ListText> {
-  const posted = await readPosted(path);
-  if (isZotero(posted.text ?? '')) return readGivenList(posted.text!, options);
-  const isList = posted.url !== undefined && !isPaperAddress(posted.url);
-  return isList ? readGivenList(posted.url, options) : postedList(posted);
+/** What was sent to the server: a list as text or by its address, or several files. */
+async function readPostedLists(path: string, options: ListsOptions): Promise<ListText[]> {
+  const { files, ...posted } = await readPosted(path);
+  if (files === undefined) {
+    if (isZotero(posted.text ?? '')) return [await readGivenList(posted.text!, options)];
+    const isList = posted.url !== undefined && !isPaperAddress(posted.url);
+    return [await (isList ? readGivenList(posted.url!, options) : postedList(posted))];
+  }
+  const lists = await Promise.all(files.map((file) => postedList({ ...posted, ...file })));
+  if (lists.some(({ format }) => format === 'pdfs') || new Set(files.map(({ name }) => name)).size < files.length)
+    throw new StemmaError('bad-input', 'Files that are sent together need different names, and PDFs go in "pdfs".');
+  return lists;
 }
 
 export async function standardInputList(format?: string): Promise<ListText> {

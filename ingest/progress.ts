@@ -43,6 +43,8 @@ export type IngestEvent =
 export interface LineProgress {
   /** Of its entry. */
   readonly key: string;
+  /** The place of its list, from 0; absent when there is only one. */
+  readonly list?: number;
   /** From 1. */
   readonly line: number;
   readonly text: string;

@@ -4,6 +4,8 @@ import { printNumber } from './print-number.ts';
 
 /** About 40,000 entries with abstracts. */
 export const maxListBytes = 50_000_000;
+/** Files that the server ingests in one job. */
+export const maxFilesInJob = 20;
 
 /** @throws StemmaError `too-large` */
 export function checkListSize(name: string, bytes: number): void {

@@ -4,8 +4,8 @@
  */
 import PQueue from 'p-queue';
 import { StemmaError, shorten } from '../../graph/index.ts';
-import { distinctBy } from '../../graph/model/arrays.ts';
 import { messageOf } from '../../graph/model/errors.ts';
+import { withLines } from '../../graph/model/job-lines.ts';
 import type { TopicMeaning } from '../../graph/model/topic.ts';
 import type { IngestEvent, IngestStage, LineProgress, OnIngestEvent } from '../../ingest/index.ts';
 
@@ -202,10 +202,6 @@ export class Jobs {
 
 export function isEnded(status: JobStatus): boolean {
   return status === 'done' || status === 'failed' || status === 'cancelled';
-}
-
-function withLines(known: readonly LineProgress[], told: readonly LineProgress[]): readonly LineProgress[] {
-  return distinctBy([...known, ...told], ({ key }) => key);
 }
 
 function withStage(

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { entryKind } from '../../graph/answers/entry-parts.ts';
-import { maxListBytes } from '../../graph/model/input-limits.ts';
+import { maxFilesInJob, maxListBytes } from '../../graph/model/input-limits.ts';
 import { listFormats } from '../../ingest/index.ts';
 
 const stage = z.strictObject({
@@ -26,6 +26,7 @@ const stage = z.strictObject({
 
 const line = z.strictObject({
   key: z.string().describe('Of its entry'),
+  list: z.int().exactOptional().describe('In a job of several `files`: the place of its file, from 0'),
   line: z.int(),
   text: z.string(),
   kind: entryKind,
@@ -46,7 +47,7 @@ export const runningJob = z
     startedAt: z.string().nullable(),
     finishedAt: z.string().nullable(),
     progress: z.array(stage).describe('The latest of each stage'),
-    lines: z.array(line).describe('Those of the list that is read, 2,000 at most'),
+    lines: z.array(line).describe('Those of the lists that are read, at most 2,000 of each'),
     requests: z.record(z.string(), z.unknown()).describe('What was asked of networked sources, by source'),
     notes: z.array(z.string()),
     report: z.unknown().describe('What the ingest reports at its end'),
@@ -81,14 +82,13 @@ export const jobPage = z
 
 export const jobParams = z.strictObject({ job: z.string().min(1).max(200).describe("The job's id") });
 
+const listName = z.string().trim().min(1).max(200);
+
 export const newListBody = z
   .strictObject({
-    name: z
-      .string()
-      .trim()
-      .min(1)
-      .max(200)
-      .describe('For people; the same name later replaces the list. An ending tells the format: systems.bib'),
+    name: listName.describe(
+      'For people; the same name later replaces the list. An ending tells the format: systems.bib',
+    ),
     text: z
       .string()
       .min(1)
@@ -107,6 +107,12 @@ export const newListBody = z
       .max(1000)
       .optional()
       .describe('Several PDFs in base64. Like one in `bytes`, they join the list "My PDFs"'),
+    files: z
+      .array(z.strictObject({ name: listName, bytes: z.base64().min(1) }))
+      .min(1)
+      .max(maxFilesInJob)
+      .optional()
+      .describe('Several files in base64, other than PDFs, as one job. Each is a list with its own name'),
     url: z
       .url({ protocol: /^https?$/ })
       .max(2000)
@@ -116,9 +122,10 @@ export const newListBody = z
     adds: z.boolean().optional().describe('These lines of plain text come to those that the list of this name has'),
   })
   .refine(
-    ({ text, bytes, url, pdfs }) => [text, bytes, url, pdfs].filter((given) => given !== undefined).length === 1,
+    ({ text, bytes, url, pdfs, files }) =>
+      [text, bytes, url, pdfs, files].filter((given) => given !== undefined).length === 1,
     {
-      error: 'exactly one of text, bytes, url, pdfs',
+      error: 'exactly one of text, bytes, url, pdfs, files',
     },
   )
   .meta({ id: 'NewList' });

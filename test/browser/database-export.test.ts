@@ -79,3 +79,32 @@ test('a dropped workbook is read', async ({ page }) => {
   await drop(page, 'Peat.xlsx', workbookOf({ A: sheetOf(['Title', 'Year'], ['Salt wedges under ice', '2021']) }));
   await expect(page.getByRole('heading', { name: /1 found/ })).toBeVisible({ timeout: 120_000 });
 });
+
+const words = ['tidal mixing estuary salinity sediment current'.split(' ')];
+const fileOf = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+const jobsOf = async (page: Page) => (await (await page.request.get(`${server.url}/api/jobs`)).json()).running;
+const listNamed = (page: Page, name: string) => page.locator('.added', { has: page.getByRole('heading', { name }) });
+
+async function choose(page: Page, files: ReturnType<typeof fileOf>[]): Promise<void> {
+  await page.goto(server.url);
+  await page.getByRole('button', { name: 'Add papers' }).first().press('Enter');
+  await page.getByLabel('Choose files').setInputFiles(files);
+}
+
+test('files that are added together are one job, and each is a list with its own papers', async ({ page }) => {
+  await choose(page, [fileOf('first.txt', wosExport(12, 0, words))]);
+  await expect(listNamed(page, 'first')).toContainText('0 here already, 12 new', { timeout: 120_000 });
+  await choose(page, [fileOf('second.txt', wosExport(20, 0, words)), fileOf('third.txt', wosExport(30, 0, words))]);
+  await expect(listNamed(page, 'second')).toContainText('12 here already, 8 new', { timeout: 120_000 });
+  await expect(listNamed(page, 'third')).toContainText('12 here already, 18 new');
+  await expect(page.getByRole('heading', { name: 'Added 50 lines' })).toBeVisible();
+  expect(await jobsOf(page)).toMatchObject([{ title: '2 files', status: 'done' }, { title: 'first.txt' }]);
+  await picture(page, 'files-together');
+});
+
+test('a file that cannot be read fails alone among those that are added with it', async ({ page }) => {
+  await choose(page, [fileOf('empty.bib', '% nothing\n'), fileOf('good.txt', wosExport(12, 0, words))]);
+  await expect(listNamed(page, 'good')).toContainText('12 found', { timeout: 120_000 });
+  await expect(page.getByRole('alert')).toHaveCount(1);
+  await expect(listNamed(page, 'empty.bib').getByRole('alert')).toContainText('empty.bib has no entries');
+});

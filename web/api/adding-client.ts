@@ -1,6 +1,6 @@
 /** What the page asks of the server while papers are added: lists sent, their jobs watched, their open lines settled. */
 import type { Answer } from '../../graph/answers/answer.ts';
-import { distinctBy } from '../../graph/model/arrays.ts';
+import { withLines } from '../../graph/model/job-lines.ts';
 import type { newListBody, runningJob } from '../../server/schemas/jobs.ts';
 import type { decided, decisionBody, reviewPage } from '../../server/schemas/review.ts';
 import type { ListWithEntries } from './client.ts';
@@ -82,10 +82,7 @@ function watch(job: RunningJob, onChange: (job: RunningJob) => void, page?: stri
       const others = current.progress.filter((each) => each.stage !== stage);
       return { ...current, progress: [...others, { stage, done, total, secondsLeft }] };
     });
-    on<Pick<RunningJob, 'lines'>>('lines', ({ lines }) => ({
-      ...current,
-      lines: distinctBy([...current.lines, ...lines], ({ key }) => key),
-    }));
+    on<Pick<RunningJob, 'lines'>>('lines', ({ lines }) => ({ ...current, lines: withLines(current.lines, lines) }));
     events.addEventListener('error', () => {
       // Otherwise the browser connects again by itself, and gets the whole job first.
       if (events.readyState !== EventSource.CLOSED) return;

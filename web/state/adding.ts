@@ -1,5 +1,5 @@
 /** Papers being added: what was sent, how far it is, and what a person decides. It goes on while its panel is closed. */
-import { type ReadonlySignal, signal } from '@preact/signals';
+import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import {
   type AddingApi,
   type Decision,
@@ -10,6 +10,7 @@ import {
 } from '../api/adding-client.ts';
 import { ApiError, asApiError } from '../api/request.ts';
 import { type AddedList, groupsOf, notLookedUp, singlePaper, withReview } from './added-lines.ts';
+import { asRequest, inJobs, jobOfList } from './joined-files.ts';
 
 export interface Adding {
   readonly lists: ReadonlySignal<readonly AddedList[]>;
@@ -56,25 +57,46 @@ export function createAdding(api: AddingApi, onShow: (list: string | null, paper
     }
   }
 
-  /** @param turn ends when the lists before it are done: a browser has few connections, and each watched job holds one */
-  async function addOne(given: NewList, sending: Promise<RunningJob>, turn: Promise<void>) {
+  async function addAll(groups: readonly (readonly NewList[])[]) {
+    // One after the other, so that the server runs them in the order in which they are watched.
+    let sent: Promise<unknown> = Promise.resolve();
+    let turn = Promise.resolve();
+    for (const group of groups) {
+      const sending = sent.then(() => allowed(() => api.add(asRequest(group))));
+      sent = sending.catch(() => {});
+      turn = Promise.all([turn, addGroup(group, sending, turn)]).then(() => {});
+    }
+    await turn;
+  }
+
+  /** @param turn ends when the lists before them are done: a browser has few connections, and each watched job holds one */
+  async function addGroup(group: readonly NewList[], sending: Promise<RunningJob>, turn: Promise<void>) {
+    const tell = (job: RunningJob | null) =>
+      batch(() => {
+        for (const [at, given] of group.entries()) change(given, { job: job && jobOfList(job, at) });
+      });
     try {
       const job = await sending;
-      change(given, { job });
+      tell(job);
       await turn;
-      const ended = await api.watch(job, (now) => change(given, { job: now }));
+      const ended = await api.watch(job, tell);
       if (ended.status === 'done') {
-        await readAgain(given, (ended.report as JobReport).lists[0]!.id);
+        for (const [at, { id }] of (ended.report as JobReport).lists.entries()) await readAgain(group[at]!, id);
         follow();
       } else if (ended.status === 'cancelled') {
         // A job that had begun may have stored some of its records.
         if (ended.startedAt === null) showIfSettled();
         else follow();
-      } else if (ended.status === 'failed') {
-        change(given, { failure: { message: ended.problem ?? 'The list could not be read.', hint: null } });
-      }
+      } else throw new Error(ended.problem ?? 'The list could not be read.');
     } catch (error) {
-      change(given, { failure: asApiError(error) });
+      const failure = asApiError(error);
+      if (group.length === 1 || failure.code === 'offline') {
+        for (const given of group) change(given, { failure });
+        return;
+      }
+      // Again one by one, so that a bad file fails by itself.
+      tell(null);
+      await addAll(group.map((one) => [one]));
     }
   }
 
@@ -126,15 +148,7 @@ export function createAdding(api: AddingApi, onShow: (list: string | null, paper
     add: async (given) => {
       const fresh = given.map((one) => ({ ...begun, given: one }));
       lists.value = [...lists.peek(), ...fresh];
-      // One after the other, so that the server runs them in the order in which they are watched.
-      let sent: Promise<unknown> = Promise.resolve();
-      let turn = Promise.resolve();
-      for (const one of given) {
-        const sending = sent.then(() => allowed(() => api.add(one)));
-        sent = sending.catch(() => {});
-        turn = Promise.all([turn, addOne(one, sending, turn)]).then(() => {});
-      }
-      await turn;
+      await addAll(inJobs(given));
     },
     settle: async (id) => {
       const given: NewList = { name: id };

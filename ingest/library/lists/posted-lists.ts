@@ -12,6 +12,8 @@ export interface PostedList {
   readonly bytes?: string | undefined;
   /** Several PDFs in base64, instead of a text. */
   readonly pdfs?: readonly { readonly name: string; readonly bytes: string }[] | undefined;
+  /** Several files in base64, each a list of its own; instead of a text. */
+  readonly files?: PostedList['pdfs'];
   /** Where the list, or a paper, is to be fetched; instead of a text. */
   readonly url?: string | undefined;
   readonly format?: string | undefined;
