@@ -40,7 +40,7 @@ export class LoneReferences {
   readonly others: readonly SourceReference[];
   readonly #connection: Connection;
   readonly #fresh: readonly Candidate[] = [];
-  /** By the row of their form, which a part before this one has stored. */
+  /** By the row of their form, which is stored already. */
   readonly #repeated = new Map<number, Alike>();
 
   /** What a part removes may come back under another reading, which only merging recognizes. */
@@ -69,11 +69,10 @@ export class LoneReferences {
 
   /** Stores the new works and forms. Their strings, citation keys and notes are left to the caller, who writes all in one order. */
   write() {
-    const [work, form, component] = this.#connection
-      .get<[number | null, number | null, number | null]>(
-        'SELECT (SELECT max(n) FROM works), (SELECT max(n) FROM forms), (SELECT max(component) FROM forms)',
-      )!
-      .map((last) => (last ?? 0) + 1) as [number, number, number];
+    const [work, form, component] = this.#connection.get<[number, number, number]>(
+      `SELECT (SELECT coalesce(max(n), 0) + 1 FROM works), (SELECT coalesce(max(n), 0) + 1 FROM forms),
+         (SELECT coalesce(max(component), 0) + 1 FROM forms)`,
+    )!;
     const fresh = this.#fresh;
     insertAll(
       this.#connection,

@@ -2,7 +2,7 @@
 import { foldLetters } from '../../../graph/model/folding.ts';
 import type { StoredPaper } from '../../../graph/model/paper.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { FormReader } from '../../works/forms/forms.ts';
+import { toForm } from '../../works/forms/forms.ts';
 import { titleKeys } from '../../works/pairs/shared-keys.ts';
 import { authorKey, hashes } from '../evidence/form-keys.ts';
 import type { WorkRows } from './work-rows.ts';
@@ -47,6 +47,5 @@ export class WorkSearch {
 
 function askedKeys(title: string | null, raw: string): string[] {
   const description = { record: '', order: 0, raw, title, authors: [], year: null, venue: null, identifiers: {} };
-  const mold = new FormReader().ofReference(description);
-  return titleKeys({ ...mold, prints: [], strings: 0 }).asks.map((key) => `title ${key}`);
+  return titleKeys(toForm(description, 1)).asks.map((key) => `title ${key}`);
 }

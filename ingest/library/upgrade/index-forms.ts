@@ -2,23 +2,16 @@
 
 import { chunks } from '../../../graph/model/arrays.ts';
 import type { Connection } from '../../../graph/sqlite/connection.ts';
-import { runForAll } from '../../../graph/sqlite/documents.ts';
 import { FormReader } from '../../works/forms/forms.ts';
 import { hashedKeysOf } from '../evidence/form-keys.ts';
-import { FormRows } from '../evidence/form-rows.ts';
+import { FormRows, writeFormKeys } from '../evidence/form-rows.ts';
 
 /** Rebuilds the index of forms. Nothing is merged, so every paper keeps its id. */
 export function indexFormsAgain(connection: Connection): void {
   connection.exec('DELETE FROM form_keys');
   for (const components of chunks(connection.all<[number]>('SELECT DISTINCT component FROM forms').flat(), 5_000)) {
     const forms = new FormRows(connection, new FormReader()).rowsOfComponents(components);
-    const keys = forms.flatMap(({ n, form }) => hashedKeysOf(form).map((key) => [key, n] as const));
-    const insert = (rows: string) =>
-      `INSERT OR IGNORE INTO form_keys SELECT row.value ->> 0, row.value ->> 1 FROM ${rows}`;
-    runForAll(
-      connection,
-      insert,
-      keys.sort(([a], [b]) => a - b),
-    );
+    const keyed = forms.map(({ n, form }) => [n, hashedKeysOf(form)] as const);
+    writeFormKeys(connection, keyed);
   }
 }

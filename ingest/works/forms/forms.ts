@@ -50,6 +50,8 @@ export interface Print {
   readonly count: number;
 }
 
+type References = readonly SourceReference[];
+
 /** A form without what differs between the strings that print it. */
 type Mold = Omit<Form, 'prints' | 'strings'>;
 
@@ -134,20 +136,24 @@ function isSameReading(a: SourceReference, b: SourceReference): boolean {
 
 /** Records first, then printed forms, each by key. */
 export function toForms({ records, references }: Evidence, reader = new FormReader()): Form[] {
-  const printed = new Map<string, { readonly mold: Mold; readonly references: SourceReference[] }>();
-  for (const reference of references) {
-    const mold = reader.ofReference(reference);
-    const known = printed.get(mold.key);
-    if (known === undefined) printed.set(mold.key, { mold, references: [reference] });
-    else known.references.push(reference);
-  }
-  const printedForms = [...printed.values()].map(({ mold, references: alike }) =>
-    withPrints(
-      mold,
-      alike.map((reference) => toPrint(reference)),
-    ),
-  );
-  return [...records.map((record) => reader.ofRecord(record)), ...printedForms].sort(inFormOrder);
+  const printed = Array.from(printedForms(references, reader).values(), (form) => withPrints(form, form.prints));
+  return [...records.map((record) => reader.ofRecord(record)), ...printed].sort(inFormOrder);
+}
+
+/** By key, each with a print for every reference; a removed one counts negatively. `withPrints` adds them up. */
+export function printedForms(added: References, reader: FormReader, removed: References = []): Map<string, Form> {
+  const forms = new Map<string, Form & { readonly prints: Print[] }>();
+  const count = (references: References, sign: 1 | -1) => {
+    for (const reference of references) {
+      const mold = reader.ofReference(reference);
+      const known = forms.get(mold.key);
+      if (known === undefined) forms.set(mold.key, printedForm(mold, [toPrint(reference, sign)], 0));
+      else known.prints.push(toPrint(reference, sign));
+    }
+  };
+  count(added, 1);
+  count(removed, -1);
+  return forms;
 }
 
 export function inFormOrder(a: Form, b: Form): number {
@@ -175,7 +181,7 @@ export function withPrints(mold: Mold, prints: readonly Print[]): Form {
 }
 
 /** Field by field: in Node 20 a spread object that gets further fields is slow to make and to read. */
-export function printedForm<P extends readonly Print[]>(
+function printedForm<P extends readonly Print[]>(
   { key, comparable, wholeString, wordsKey, titleId, identifiers, idKeys, locator, place }: Mold,
   prints: P,
   strings: number,

@@ -8,7 +8,7 @@
  */
 import { groupBy } from '../../../graph/model/group-by.ts';
 import type { Evidence } from '../../evidence.ts';
-import { type Form, FormReader, inFormOrder, type Print, printedForm, toPrint, withPrints } from '../forms/forms.ts';
+import { type Form, FormReader, inFormOrder, printedForms, withPrints } from '../forms/forms.ts';
 import { findPairs, type Pair, toPair } from '../pairs/pairs.ts';
 import { identityKeys, pairKeys } from '../pairs/shared-keys.ts';
 import type { FindImported } from './borrowed-identifiers.ts';
@@ -56,7 +56,7 @@ export function mergeChange(
   findImported?: FindImported,
 ): MergedChange {
   const { added, removed, again = [] } = change;
-  const printed = printedForms(change, reader);
+  const printed = printedForms(added.references, reader, removed.references);
   const records = added.records.map((record) => reader.ofRecord(record));
   const stale = again.map(({ form }) => form);
   const gone = new Set([...removed.records, ...records].map(({ key }) => key));
@@ -81,22 +81,6 @@ export function mergeChange(
   const components = toComponents(all, pairs, decided);
   const alone = new Set(components.filter(({ length }) => length === 1).map(([form]) => form!));
   return { replaced: [...replaced], components, merged: mergeForms(all, decided, pairs, alone, findImported) };
-}
-
-/** By key, each with the prints that come, and those that go with a negative count. */
-function printedForms({ added, removed }: EvidenceChange, reader: FormReader): Map<string, Form> {
-  const forms = new Map<string, Form & { readonly prints: Print[] }>();
-  const count = (references: Evidence['references'], sign: 1 | -1) => {
-    for (const reference of references) {
-      const mold = reader.ofReference(reference);
-      const known = forms.get(mold.key);
-      if (known === undefined) forms.set(mold.key, printedForm(mold, [toPrint(reference, sign)], 0));
-      else known.prints.push(toPrint(reference, sign));
-    }
-  };
-  count(added.references, 1);
-  count(removed.references, -1);
-  return forms;
 }
 
 /** The known forms and the new ones as they are to stand. Those that no string prints any more are left out. */
