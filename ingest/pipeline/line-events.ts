@@ -51,11 +51,9 @@ export async function tellLines(
   const tell = (lines: readonly LineProgress[]) => {
     if (lines.length > 0) onEvent({ type: 'lines', lines });
   };
-  for (const items of chunks(
-    all.map(({ item }) => item),
-    step,
-  )) {
-    const lines = (await resolveItems(items, stored)).flatMap(({ item, matches }) => {
+  const items = all.map(({ item }) => item);
+  for (const some of chunks(items, step)) {
+    const lines = (await resolveItems(some, stored)).flatMap(({ item, matches }) => {
       const ids = matches.flatMap(({ id }) => id ?? []);
       const paper = library.papers.find(ids).get(ids[0] ?? '');
       if (paper === undefined) return [];

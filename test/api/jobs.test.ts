@@ -2,6 +2,7 @@ import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import request from 'supertest';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { listsPlan } from '../../app/ingest-plan.ts';
 import { type IngestEvent, type LineProgress, postedFiles, postedList, readPosted } from '../../ingest/index.ts';
 import { ingest } from '../../ingest/pipeline/ingest.ts';
 import { type IngestTask, Jobs, type RunTask, resumeJobs } from '../../server/index.ts';
@@ -92,6 +93,36 @@ describe('an ingest of a posted list', () => {
       [[simple, [2001, false]]],
       [[clocks, [1978, true]]],
     ]);
+  });
+
+  it('may be several files, which become lists of their own in one job', async () => {
+    const store = await temporaryStores();
+    const { app } = await serverWith(async (task, hooks) => {
+      const plan = await listsPlan([], { bibliographies: [], names: true, bundledLookup: false, posted: pathOf(task) });
+      return ingest(store, { ...(await plan.request()), sources: [smallBibliography()] }, hooks);
+    });
+    const ended = async (...files: [name: string, text: string][]) => {
+      const sent = { name: 'Files', files: files.map(([name, text]) => ({ name, bytes: btoa(text) })) };
+      const { body } = await request(app).post('/api/lists').send(sent).expect(200);
+      return runningJob.parse((await eventsOf(app, body.id)).at(-1)!.data);
+    };
+    const paxos = '# Papers\n- Paxos made simple\n';
+    expect(await ended(['a.md', paxos], ['b.md', `${paxos}- A paper that nobody knows\n`])).toMatchObject({
+      report: {
+        lists: [
+          { matched: 1, entries: 1 },
+          { matched: 1, entries: 2 },
+        ],
+      },
+      lines: [
+        { list: 0, paper: { year: 2001 } },
+        { list: 1, paper: { year: 2001 } },
+        { list: 1, paper: null },
+      ],
+    });
+    expect((await ended(['c.md', paxos], ['c.md', smallList])).problem).toContain('different names');
+    expect((await ended(['c.md', paxos], ['d.txt', '%PDF-1.7\n'])).problem).toContain('PDFs go in');
+    expect(store.library.lists.ids()).toHaveLength(2);
   });
 
   it('is either a text or an address', async () => {
