@@ -62,18 +62,22 @@ function valueIn(cell: string, field: Field): string {
   return cell.startsWith('[') ? `${values.join(';')};` : (values[0] ?? '');
 }
 
-const numberFields: ReadonlySet<Field> = new Set([
-  'volume',
-  'issue',
-  'pages',
-  'firstPage',
-  'lastPage',
-  'articleNumber',
-]);
+/** Fields that hold numbers, with what may separate their thousands. "3.101" is a page of a handbook, "101,215" two pages. */
+const numberFields: { readonly [field in Field]?: string } = {
+  citedBy: ",.'’ \u00a0\u202f",
+  firstPage: ",'’ \u00a0\u202f",
+  lastPage: ",'’ \u00a0\u202f",
+  pages: '',
+  volume: '',
+  issue: '',
+  articleNumber: '',
+};
 
-/** pandas writes 34 as "34.0" in a column that has empty cells, and East Asian keyboards type "３４". */
-function plainNumber(cell: string): string {
-  return cell.replace(/[０-９]/g, (digit) => digit.normalize('NFKC')).replace(/^(\d+)\.0+$/, '$1');
+/** A spreadsheet shows 1234 as "1,234", pandas writes 34 as "34.0", and East Asian keyboards type "３４". */
+function plainNumber(cell: string, separators: string): string {
+  const text = cell.replace(/[０-９]/g, (digit) => digit.normalize('NFKC'));
+  const [, separator] = /^[1-9]\d{0,2}(\D)\d{3}$/.exec(text) ?? [];
+  return separator && separators.includes(separator) ? text.replace(separator, '') : text.replace(/^(\d+)\.00?$/, '$1');
 }
 
 export function fieldsOfRow(cells: Cells, columns: Columns): Fields {
@@ -82,7 +86,8 @@ export function fieldsOfRow(cells: Cells, columns: Columns): Fields {
     const at = places.find((place) => cells[place] && !missingValue.test(cells[place]));
     if (at === undefined) continue;
     const value = field === 'url' ? places.map((place) => cells[place]).join(' ') : valueIn(cells[at]!, field);
-    if (value !== '') fields[field] = numberFields.has(field) ? plainNumber(value) : value;
+    const separators = numberFields[field];
+    if (value !== '') fields[field] = separators === undefined ? value : plainNumber(value, separators);
   }
   return fields;
 }

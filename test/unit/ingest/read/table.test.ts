@@ -192,3 +192,14 @@ it.each([
   const [mention] = readListText(text, { name: 'a.csv' }).items[0].mentions;
   expect(mention).toMatchObject({ title: 'Salt wedges 2.0', print: { volume: '34', issue: '2', pages: '15-29' } });
 });
+
+it.each([
+  ['14,968', '1,201', '1,209', 14_968, '1201-1209'],
+  ['14\u00a0968', '1\u00a0201', '1\u00a0209', 14_968, '1201-1209'],
+  ['2.000', '3.101', '3.109', 2000, '3.101-3.109'],
+  ['12.0', '7', '9', 12, '7-9'],
+])('a table has %s citations of the pages %s to %s', (citedBy, first, last, reportedCitationCount, pages) => {
+  const text = `Title;Year;Cited by;Page start;Page end\nSalt wedges;2011;${citedBy};${first};${last}\n`;
+  const [mention] = readListText(text, { name: 'a.csv' }).items[0].mentions;
+  expect(mention).toMatchObject({ record: { reportedCitationCount }, print: { pages } });
+});
