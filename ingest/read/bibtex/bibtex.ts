@@ -85,7 +85,11 @@ function splitCited(entry: BibtexEntry): { readonly rest: BibtexEntry; readonly 
   // Other bibliographies keep a count or citation keys under this name.
   if (!/, \d{4}, |\(\d{4}\)/.test(written)) return { rest: entry };
   const fields = new Map([...entry.fields].filter(([field]) => field !== name));
-  return { rest: { ...entry, fields }, cited: verbatim(written).replace(/(?<!\.)\n\s*/g, ' ') };
+  // A line that ends with a period ends a reference; any other is wrapped.
+  const cited = verbatim(written)
+    .replace(/\.[ \t]+\n/g, '.\n')
+    .replace(/(?<!\.)\n\s*/g, ' ');
+  return { rest: { ...entry, fields }, cited };
 }
 
 /** Web of Science has the surnames of older records in capitals. */

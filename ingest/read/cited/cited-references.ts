@@ -22,7 +22,7 @@ const namesNothing = /^\[?[Nn]o [Tt]itle [Cc]aptured|^\[Anonymous\](?:, [^,a-z]{
 export function citedReferenceReader(): CitedReferenceReader {
   const known = new Map<string, CitedReference>();
   return (field) => {
-    const { texts, read } = layoutOf(field);
+    const { texts, read } = layoutOf(inUsualCharacters(field));
     if (read === readWosReference && texts.length > 0) return whenNeeded(inOneByte(texts.join('\n')));
     return texts.map((text) => {
       const reference = known.get(text) ?? withBareDoi(read(text.slice(0, maxLength)));
@@ -30,6 +30,11 @@ export function citedReferenceReader(): CitedReferenceReader {
       return reference;
     });
   };
+}
+
+/** The patterns for references expect ordinary spaces, and a letter with its accent as one character. */
+function inUsualCharacters(field: string): string {
+  return /\u00a0|[\u0300-\u036f]/.test(field) ? field.normalize('NFC').replaceAll('\u00a0', ' ') : field;
 }
 
 const readRecent = memoize((text) => withBareDoi(readWosReference(text.slice(0, maxLength))), 30_000);

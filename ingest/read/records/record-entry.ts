@@ -109,7 +109,7 @@ function readPmid(cell: string): string | undefined {
 /** The year column wins over a date of another year, which is usually that of the online version. */
 export function issuedOn({ year = '', date = '' }: Fields, order?: DateOrder): DateParts {
   const stated = readDate(year, order);
-  const exact = readDate(/^[a-z]{3}\D*(?: \d\d?)?$/i.test(date) ? `${date} ${year}` : date, order);
+  const exact = readDate(/^[a-z]{3}\D*(?: \d\d?)?$/i.test(date) ? `${date} ${stated[0] ?? ''}` : date, order);
   return stated.length === 0 || exact[0] === stated[0] ? exact : stated;
 }
 

@@ -66,7 +66,7 @@ function withReferences(records: readonly FieldRecord[], read: readonly Bibliogr
       list.replace(/[[\]'"]/g, ''),
     );
     if (cell === undefined) return entry;
-    if (/[^;|,\s] +[^;|,\s]/.test(cell)) return { ...entry, references: readCited(cell) };
+    if (/[^;|,\s][ \u00a0]+[^;|,\s]/.test(cell)) return { ...entry, references: readCited(cell) };
     const ids = cell.split(/(?:[|,\s]|;(?!2-))+/).filter(Boolean);
     const references = ids.flatMap((id) => {
       const cited = byId.get(id);

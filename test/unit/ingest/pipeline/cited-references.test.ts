@@ -15,6 +15,7 @@ describe('cited references are read', () => {
     ['an older Scopus table', scopusTable(older)],
     ['a newer Scopus table', scopusTable(newer)],
     ['a Scopus table with semicolons between authors', scopusTable(newer.replace('N.J.,', 'N.J.;'))],
+    ['a Scopus table with no-break spaces', scopusTable(older.replaceAll(' ', '\u00a0'))],
     ["Scopus's BibTeX", `@article{a, title={Tidal mixing}, references={${older}}}`],
     ["Scopus's RIS", `TY  - JOUR\nTI  - Tidal mixing\nN1  - References: ${older.replace('; Burt', ';\nBurt')}\nER  - `],
   ])('from %s', async (_, text) => {
@@ -22,6 +23,12 @@ describe('cited references are read', () => {
       { authors: ['N. J. Van Eck', 'E. Holm'], title: 'Salt, ice and peat', venue: 'Coast. Lett.', year: 2001 },
       { authors: ['R. S. Burt'], title: 'Structural Holes', year: 1992 },
     ]);
+  });
+
+  it('with accents as separate characters', async () => {
+    const text = scopusTable(older.replace('Holm', 'Kadziński').normalize('NFD'));
+    const [reference] = (await readFileOf('export', text)).entries[0].references;
+    expect(reference).toMatchObject({ authors: ['N. J. Van Eck', 'E. Kadziński'], title: 'Salt, ice and peat' });
   });
 
   const [first, second] = [
@@ -36,6 +43,10 @@ describe('cited references are read', () => {
       `@article{ WOS:1,\nTitle = {{Tidal mixing}},\nCited-References = {{${first}.\n   ${second}.}},\n}`
         .replaceAll('[', '{[}')
         .replace('_', '\\_'),
+    ],
+    [
+      'BibTeX with spaces at the ends of lines',
+      `@article{ WOS:1, \nTitle = {Tidal mixing}, \nCited-References = {${first}. \n   ${second}.}, \n}`,
     ],
   ])("from Web of Science's %s", async (_, text) => {
     expect((await readFileOf('export', text)).entries[0].references).toMatchObject([

@@ -203,3 +203,9 @@ it.each([
   const [mention] = readListText(text, { name: 'a.csv' }).items[0].mentions;
   expect(mention).toMatchObject({ record: { reportedCitationCount }, print: { pages } });
 });
+
+it('joins a month with a year that was formatted as a number', () => {
+  const [mention] = readListText('TI\tAU\tPD\tPY\nSalt wedges\tHolm, E\tMAR\t2,004\n', { name: 'a.tsv' }).items[0]
+    .mentions;
+  expect(mention).toMatchObject({ record: { publishedOn: '2004-03' } });
+});
