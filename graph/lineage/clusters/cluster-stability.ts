@@ -24,7 +24,7 @@ const betweenBelow = 0.6;
 
 /** Runs Leiden from the seeds `seed`, `seed + 1`, …; 10 runs by default. */
 export function clusterStability(graph: CitationGraph, options: LeidenOptions = {}, runs = 10): ClusterStability {
-  const network = toClusterNetwork(graph, options.quality ?? 'modularity', options.weighting);
+  const network = toClusterNetwork(graph);
   const first = options.seed ?? 1;
   return compareRuns(
     Array.from({ length: runs }, (_, run) => leidenOnNetwork(network, { ...options, seed: first + run })),

@@ -3,7 +3,7 @@
  * neighbourhood changed are looked at again (the queue of Ozaki, Tezuka, Inaba 2016; Traag 2019, "fast local move").
  *
  * Quality is Σ over communities of (weight of links inside − penalty · (sum of node weights)² / 2), in units of link
- * weight. Both modularity and CPM have this form; they differ in node weights and penalty.
+ * weight. Modularity has this form, with degrees as node weights.
  */
 import { addLinksByGroup, type ClusterNetwork } from './leiden-network.ts';
 import { shuffledOrder, type Xorshift32 } from './leiden-random.ts';

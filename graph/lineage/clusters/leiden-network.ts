@@ -13,53 +13,26 @@ export interface Links {
 
 export interface ClusterNetwork extends Links {
   readonly nodeCount: number;
-  /** What a node counts for in the penalty: its degree for modularity, its number of papers for CPM. */
+  /** What a node counts for in the penalty: the weighted degrees of its papers. */
   readonly nodeWeights: Float64Array;
   /** Weight of the links inside of each node, once each. */
   readonly innerWeights: Float64Array;
 }
 
-/** How links and papers weigh. `fractional`: a citation weighs 1 / sqrt(degree · degree) (Waltman, van Eck 2012). */
-export type LinkWeighting = 'unit' | 'fractional';
+/** Citations as undirected links: two papers that cite each other make one link. */
+export function toClusterNetwork(graph: CitationGraph): ClusterNetwork {
+  const offsets = new Uint32Array(graph.paperCount + 1);
+  return networkOf({ neighbours: mergedRows(graph, offsets), offsets, linkWeights: null });
+}
 
-/**
- * Citations as undirected links: two papers that cite each other make one link. `nodeWeights` are the weighted degrees
- * for `modularity` and 1 for `cpm`.
- */
-export function toClusterNetwork(
-  graph: CitationGraph,
-  quality: 'modularity' | 'cpm',
-  weighting: LinkWeighting = 'unit',
-): ClusterNetwork {
-  const { paperCount } = graph;
-  const offsets = new Uint32Array(paperCount + 1);
-  const neighbours = mergedRows(graph, offsets);
-  const linkWeights = weighting === 'fractional' ? fractionalWeights(offsets, neighbours) : null;
-  const nodeWeights = new Float64Array(paperCount).fill(quality === 'cpm' ? 1 : 0);
-  for (let v = 0; v < paperCount && quality === 'modularity'; v++) {
+export function networkOf({ offsets, neighbours, linkWeights }: Links): ClusterNetwork {
+  const nodeCount = offsets.length - 1;
+  const nodeWeights = new Float64Array(nodeCount);
+  for (let v = 0; v < nodeCount; v++) {
     if (linkWeights === null) nodeWeights[v] = offsets[v + 1]! - offsets[v]!;
     else for (let e = offsets[v]!; e < offsets[v + 1]!; e++) nodeWeights[v]! += linkWeights[e]!;
   }
-  return {
-    nodeCount: paperCount,
-    offsets,
-    neighbours,
-    linkWeights,
-    nodeWeights,
-    innerWeights: new Float64Array(paperCount),
-  };
-}
-
-function fractionalWeights(offsets: Uint32Array, neighbours: Uint32Array): Float64Array {
-  const weights = new Float64Array(neighbours.length);
-  for (let v = 0; v + 1 < offsets.length; v++) {
-    const degree = offsets[v + 1]! - offsets[v]!;
-    for (let e = offsets[v]!; e < offsets[v + 1]!; e++) {
-      const u = neighbours[e]!;
-      weights[e] = 1 / Math.sqrt(degree * (offsets[u + 1]! - offsets[u]!));
-    }
-  }
-  return weights;
+  return { nodeCount, offsets, neighbours, linkWeights, nodeWeights, innerWeights: new Float64Array(nodeCount) };
 }
 
 /** Merges the ascending rows of references and citations, each neighbour once; fills `offsets`. */

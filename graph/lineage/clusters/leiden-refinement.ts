@@ -14,12 +14,13 @@ export interface Refinement {
   readonly count: number;
 }
 
-/** `theta` is in units of link weight: how much gain a random merge may give away. */
+/** How much gain a random merge may give away, in units of link weight. */
+const theta = 0.01;
+
 export function refine(
   network: ClusterNetwork,
   communityOf: Uint32Array,
   penalty: number,
-  theta: number,
   random: Xorshift32,
 ): Refinement {
   const { nodeCount, nodeWeights } = network;
@@ -49,7 +50,7 @@ export function refine(
       chances[i] = gain;
       if (gain > best) best = gain;
     }
-    const joined = drawn(touched, chances, touchedCount, best, theta, random);
+    const joined = drawn(touched, chances, touchedCount, best, random);
     const weightToJoined = joined < 0 ? 0 : weightTo[joined]!;
     for (let i = 0; i < touchedCount; i++) weightTo[touched[i]!] = 0;
     if (joined < 0) continue;
@@ -96,14 +97,7 @@ function linksWithinCommunity(
 const negligible = -30;
 
 /** One of the parts with a gain of at least 0, by chance; −1 when there is none. `gains` become chances. */
-function drawn(
-  parts: Uint32Array,
-  gains: Float64Array,
-  count: number,
-  best: number,
-  theta: number,
-  random: Xorshift32,
-): number {
+function drawn(parts: Uint32Array, gains: Float64Array, count: number, best: number, random: Xorshift32): number {
   let total = 0;
   for (let i = 0; i < count; i++) {
     // Relative to the best gain, so that the exponential cannot overflow.

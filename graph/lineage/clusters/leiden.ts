@@ -2,8 +2,7 @@
  * Leiden: groups of papers that cite one another more than chance would have it, each in one piece.
  *
  * Source: Traag, Waltman, van Eck, "From Louvain to Leiden: guaranteeing well-connected communities", 2019. Citations are
- * taken as undirected links. Quality is modularity (Newman, Girvan 2004) or the constant Potts model (Traag 2011), which
- * has no resolution limit.
+ * taken as undirected links. Quality is modularity (Newman, Girvan 2004).
  *
  * Where we differ: the whole is repeated from its own result until quality no longer rises or `rounds` are done, the first
  * aggregated network several times within each; a final pass splits what might still be in two pieces, which never lowers
@@ -14,29 +13,16 @@
 import type { CitationGraph } from '../arrays/citation-graph.ts';
 import { identity } from '../arrays/compressed-rows.ts';
 import { moveNodes } from './leiden-moving.ts';
-import {
-  aggregate,
-  type ClusterNetwork,
-  type LinkWeighting,
-  membersByGroup,
-  toClusterNetwork,
-  totalLinkWeight,
-} from './leiden-network.ts';
+import { aggregate, type ClusterNetwork, membersByGroup, toClusterNetwork, totalLinkWeight } from './leiden-network.ts';
 import { Xorshift32 } from './leiden-random.ts';
 import { refine } from './leiden-refinement.ts';
 
 export interface LeidenOptions {
-  readonly quality?: 'modularity' | 'cpm';
-  /** Higher gives more, smaller clusters. Default: 1 for modularity, .05 for CPM (links per pair of papers). */
+  /** Higher gives more, smaller clusters. Default: 1. */
   readonly resolution?: number;
-  readonly weighting?: LinkWeighting;
   readonly seed?: number;
   /** How often the whole is repeated at most; fewer when quality no longer rises. */
   readonly rounds?: number;
-  /** Randomness of the refinement, in units of link weight. */
-  readonly theta?: number;
-  /** A former partition to start from: cluster numbers by paper, below paperCount. */
-  readonly start?: ArrayLike<number>;
 }
 
 export interface Clustering {
@@ -44,7 +30,7 @@ export interface Clustering {
   readonly clusterOf: Uint32Array;
   readonly clusterCount: number;
   readonly sizes: Uint32Array;
-  /** Modularity, or the CPM quality per link. */
+  /** Modularity. */
   readonly quality: number;
   readonly seed: number;
 }
@@ -57,22 +43,19 @@ const smallestRise = 1e-4;
 
 /** Clusters of the whole graph; the same seed gives the same clusters. */
 export function leiden(graph: CitationGraph, options: LeidenOptions = {}): Clustering {
-  const { quality = 'modularity', weighting = 'unit' } = options;
-  return leidenOnNetwork(toClusterNetwork(graph, quality, weighting), options);
+  return leidenOnNetwork(toClusterNetwork(graph), options);
 }
 
 /** As `leiden`, on a network made before: for several seeds on one graph. */
 export function leidenOnNetwork(network: ClusterNetwork, options: LeidenOptions = {}): Clustering {
-  const { quality = 'modularity', seed = 1, rounds = 10, theta = 0.01, start } = options;
-  const { resolution = quality === 'cpm' ? 0.05 : 1 } = options;
+  const { resolution = 1, seed = 1, rounds = 10 } = options;
   const total = totalLinkWeight(network);
-  const penalty = quality === 'cpm' || total === 0 ? resolution : resolution / (2 * total);
+  const penalty = total === 0 ? resolution : resolution / (2 * total);
   const random = new Xorshift32(seed);
-  let groupOf: Uint32Array =
-    start === undefined ? identity(network.nodeCount) : startingGroups(start, network.nodeCount);
-  let reached = start === undefined ? Number.NEGATIVE_INFINITY : qualityOf(network, groupOf, penalty);
+  let groupOf: Uint32Array = identity(network.nodeCount);
+  let reached = Number.NEGATIVE_INFINITY;
   for (let round = 0; round < rounds; round++) {
-    const improved = oneRound(network, groupOf, penalty, theta, random);
+    const improved = oneRound(network, groupOf, penalty, random);
     if (improved.quality > reached) groupOf = improved.groupOf;
     if (improved.quality <= reached + smallestRise * total) break;
     reached = improved.quality;
@@ -91,20 +74,19 @@ function oneRound(
   network: ClusterNetwork,
   groupOf: Uint32Array,
   penalty: number,
-  theta: number,
   random: Xorshift32,
   repeats = innerRepeats,
 ): { groupOf: Uint32Array; quality: number } {
   const communityOf = groupOf.slice();
   moveNodes(network, communityOf, penalty, random);
-  const { partOf, count } = refine(network, communityOf, penalty, theta, random);
+  const { partOf, count } = refine(network, communityOf, penalty, random);
   if (count === network.nodeCount) return { groupOf: communityOf, quality: qualityOf(network, communityOf, penalty) };
   const next = new Uint32Array(count);
   for (let v = 0; v < network.nodeCount; v++) next[partOf[v]!] = communityOf[v]!;
   const level = aggregate(network, partOf, count);
   let inner = { groupOf: compacted(next), quality: Number.NEGATIVE_INFINITY };
   for (let repeat = 0; repeat < repeats; repeat++) {
-    const improved = oneRound(level, inner.groupOf, penalty, theta, random, 1);
+    const improved = oneRound(level, inner.groupOf, penalty, random, 1);
     if (improved.quality <= inner.quality) break;
     inner = improved;
   }
@@ -112,7 +94,7 @@ function oneRound(
 }
 
 /** The quality of a partition in units of link weight; see `leiden-moving.ts`. */
-export function qualityOf(network: ClusterNetwork, groupOf: ArrayLike<number>, penalty: number): number {
+function qualityOf(network: ClusterNetwork, groupOf: ArrayLike<number>, penalty: number): number {
   const { nodeCount, offsets, neighbours, linkWeights, nodeWeights, innerWeights } = network;
   const sums = new Float64Array(nodeCount);
   let twiceInside = 0;
@@ -183,8 +165,4 @@ function compacted(groupOf: Uint32Array): Uint32Array {
     if (number === undefined) numbers.set(group, (number = numbers.size));
     return number;
   });
-}
-
-function startingGroups(start: ArrayLike<number>, count: number): Uint32Array {
-  return compacted(Uint32Array.from({ length: count }, (_, v) => start[v] ?? count + v));
 }

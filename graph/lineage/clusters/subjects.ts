@@ -10,7 +10,7 @@ import { type CitationGraph, citersOf, referenceCount, referencesOf, timesCited 
 import { namesOfPaper } from '../facts/name-index.ts';
 import type { PaperFacts } from '../facts/paper-facts.ts';
 import { type Clustering, leidenOnNetwork } from './leiden.ts';
-import type { ClusterNetwork } from './leiden-network.ts';
+import { networkOf } from './leiden-network.ts';
 import { alikePairs, type Likenesses, PaperVectors } from './paper-vectors.ts';
 
 type ClusterFacts = Pick<PaperFacts, 'titles' | 'topics'> & Partial<Pick<PaperFacts, 'notes'>>;
@@ -19,8 +19,6 @@ export interface SubjectOptions {
   /** Higher gives more, smaller subjects; 1 as many as people make. */
   readonly resolution?: number;
   readonly seed?: number;
-  /** See `LeidenOptions`. */
-  readonly rounds?: number;
 }
 
 /** What each kind of likeness counts; chosen on surveys, where more weight on words agrees better with the authors' sections. */
@@ -49,9 +47,10 @@ export function likenessesAmong(graph: CitationGraph, facts: ClusterFacts, paper
   return alikePairs(vectorsOf(graph, facts, papers));
 }
 
-export function divide(pairs: Likenesses, { resolution = 1, seed = 1, rounds = 10 }: SubjectOptions = {}): Clustering {
+export function divide(pairs: Likenesses, { resolution = 1, seed = 1 }: SubjectOptions = {}): Clustering {
   const count = pairs.offsets.length - 1;
-  const found = leidenOnNetwork(toNetwork(pairs), { resolution: usualResolution * resolution, seed, rounds });
+  const network = networkOf({ ...pairs, linkWeights: pairs.weights });
+  const found = leidenOnNetwork(network, { resolution: usualResolution * resolution, seed });
   const clusterOf = bySize(
     withoutSmall(pairs, found.clusterOf, Math.max(count < fewPapers ? 2 : smallest, smallestPart * count)),
   );
@@ -118,22 +117,6 @@ function vectorsOf(
     },
   });
   return vectors;
-}
-
-function toNetwork({ offsets, neighbours, weights }: Likenesses): ClusterNetwork {
-  const nodeCount = offsets.length - 1;
-  const nodeWeights = new Float64Array(nodeCount);
-  for (let v = 0; v < nodeCount; v++) {
-    for (let e = offsets[v]!; e < offsets[v + 1]!; e++) nodeWeights[v]! += weights[e]!;
-  }
-  return {
-    nodeCount,
-    offsets,
-    neighbours,
-    linkWeights: weights,
-    nodeWeights,
-    innerWeights: new Float64Array(nodeCount),
-  };
 }
 
 /** Moves the papers of small clusters to the cluster that each is most like on the average. */

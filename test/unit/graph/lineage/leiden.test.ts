@@ -118,38 +118,11 @@ describe('leiden', () => {
     expect(optimal / graphs).toBeGreaterThanOrEqual(0.9);
   });
 
-  it('with CPM splits a ring of cliques that modularity merges', () => {
-    // Fortunato, Barthélemy 2007: modularity joins neighbouring cliques when there are many of them.
-    const [cliques, size] = [30, 4];
-    const name = (c: number, i: number): string => `c${String(c).padStart(2, '0')}-${i}`;
-    const papers: Record<string, number> = {};
-    const citations: [string, string][] = [];
-    for (let c = 0; c < cliques; c++) {
-      for (let i = 0; i < size; i++) {
-        papers[name(c, i)] = 1900 + c;
-        for (let j = 0; j < i; j++) citations.push([name(c, i), name(c, j)]);
-      }
-      citations.push([name((c + 1) % cliques, 0), name(c, size - 1)]);
-    }
-    const { graph } = draw({ papers, citations });
-    expect(leiden(graph).clusterCount).toBeLessThan(cliques);
-    const cpm = leiden(graph, { quality: 'cpm', resolution: 0.5 });
-    expect(cpm.clusterCount).toBe(cliques);
-    expect(new Set(cpm.sizes)).toEqual(new Set([size]));
-  });
-
   it('gives more clusters at a higher resolution and one at the lowest', () => {
     const { graph } = draw(karateClub);
     const counts = [0.01, 1, 5].map((resolution) => leiden(graph, { resolution }).clusterCount);
     expect(counts[0]).toBe(1);
     expect(counts[2]).toBeGreaterThan(counts[1]!);
-  });
-
-  it('keeps a good partition that it is started from', () => {
-    const { graph } = draw(karateClub);
-    const best = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((seed) => leiden(graph, { seed }));
-    const optimum = best.reduce((a, b) => (b.quality > a.quality ? b : a));
-    expect(leiden(graph, { seed: 99, start: optimum.clusterOf }).clusterOf).toEqual(optimum.clusterOf);
   });
 
   it('does not change when citations are reversed, repeated, or given in another order', () => {
@@ -163,11 +136,6 @@ describe('leiden', () => {
       }),
       { numRuns: 60 },
     );
-  });
-
-  it('weighs citations by the degrees of their ends when asked to', () => {
-    const { graph } = draw(karateClub);
-    expect(leiden(graph, { weighting: 'fractional' }).quality).not.toBeCloseTo(leiden(graph).quality, 3);
   });
 
   it('leaves papers without citations by themselves', () => {
