@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { answerNotes, namedTexts } from '../../../../cli/text/answer-text.ts';
 import { answerOf, ask, openEngine } from '../../../../graph/index.ts';
 import { pictureLabel, pictureTitle } from '../../../../graph/layout/picture-labels.ts';
+import { bundledField } from '../../../support/bundled-field.ts';
 import { citation, storedPaper } from '../../../support/store-fixtures.ts';
 import { directions, themedField } from '../../../support/themed-field.ts';
 import { storeWith } from './small-graph.ts';
@@ -70,6 +71,15 @@ describe('the themes of a tree', () => {
     const [first, second] = [await ask(100), await ask(200)];
     expect(second.names).toEqual(first.names);
     expect(second.reads).toBeLessThan(first.reads);
+  });
+
+  it('keep a curated topic that most papers have beside their main one', async () => {
+    const engine = openEngine({ store: await bundledField() });
+    const { themes } = await engine.stemma({
+      ids: (await engine.subjects('MapReduce'))[0].papers,
+      direction: 'descendants',
+    });
+    expect(themes.map(({ name }) => name)).toEqual(expect.arrayContaining(['Batch processing', 'Graph processing']));
   });
 
   it('are absent from a small tree', async () => {
