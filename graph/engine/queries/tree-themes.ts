@@ -98,13 +98,11 @@ async function findThemes(
     : themes.sort((a, b) => Number(a.isAside) - Number(b.isAside) || b.weight - a.weight);
 }
 
-/** Offers the curated topics of the papers as names. A paper's main topic fits it twice as well as its others. */
+/** Offers the main topics of curated papers as names. */
 function topicFits({ topics }: PaperFacts, papers: readonly number[]): PhraseFit[] {
-  const carried = papers.map((paper) => namesOfPaper(topics, paper));
-  return [...new Set(carried.flat())].map((spelling) => {
-    const members = [
-      Float32Array.from(carried, (own) => (own[0] === spelling ? 1 : Number(own.includes(spelling)) / 2)),
-    ];
+  const main = papers.map((paper) => namesOfPaper(topics, paper)[0]);
+  return [...new Set(main.filter((topic) => topic !== undefined))].map((spelling) => {
+    const members = [Float32Array.from(main, (own) => Number(own === spelling))];
     return { spelling, stems: [spelling], texts: new Map(), members, inField: 0, quality: 1 };
   });
 }

@@ -2,7 +2,6 @@ import { describe, expect, it, vi } from 'vitest';
 import { answerNotes, namedTexts } from '../../../../cli/text/answer-text.ts';
 import { answerOf, ask, openEngine } from '../../../../graph/index.ts';
 import { pictureLabel, pictureTitle } from '../../../../graph/layout/picture-labels.ts';
-import { bundledField } from '../../../support/bundled-field.ts';
 import { citation, storedPaper } from '../../../support/store-fixtures.ts';
 import { directions, themedField } from '../../../support/themed-field.ts';
 import { storeWith } from './small-graph.ts';
@@ -74,12 +73,19 @@ describe('the themes of a tree', () => {
   });
 
   it('keep a curated topic that most papers have beside their main one', async () => {
-    const engine = openEngine({ store: await bundledField() });
-    const { themes } = await engine.stemma({
-      ids: (await engine.subjects('MapReduce'))[0].papers,
-      direction: 'descendants',
+    const { papers, citations } = themedField();
+    const topicsOf = (id) =>
+      ({ flow: ['batches'], ampere: ['graphs', 'batches'], traffic: ['streams', 'batches'] })[
+        /[a-z]+(?=\d)/.exec(id)?.[0]
+      ];
+    const labelled = papers.flatMap((paper) =>
+      /cat|tiger/.test(paper.id) ? [] : { ...paper, notes: { level: 1, topics: topicsOf(paper.id) ?? [] } },
+    );
+    const { themes } = await treeOf({
+      papers: labelled,
+      citations: citations.filter(({ citing }) => !/cat|tiger/.test(citing)),
     });
-    expect(themes.map(({ name }) => name)).toEqual(expect.arrayContaining(['Batch processing', 'Graph processing']));
+    expect(themes.map(({ name }) => name).sort()).toEqual(['Batches', 'Graphs', 'Streams']);
   });
 
   it('are absent from a small tree', async () => {
