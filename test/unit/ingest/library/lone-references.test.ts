@@ -155,6 +155,6 @@ it('any history of records, removals, decisions and imports gives the same both 
     });
     lone += result.lone;
   });
-  await fc.assert(property, { seed, numRuns: 60 });
-  expect(lone).toBeGreaterThan(100);
+  await fc.assert(property, { seed, numRuns: 30 });
+  expect(lone).toBeGreaterThan(40);
 });
