@@ -48,7 +48,12 @@ function corrected(paper: PdfPaper, byDoi: Records, byTitle: Records): PdfPaper 
 function toRecord({ key, file, paper, url }: ReadPdf): SourceRecord {
   const { title, year, identifiers, abstract, pages, words } = paper;
   return {
-    ...{ key, file, title, year, identifiers, abstract },
+    key,
+    file,
+    title,
+    year,
+    identifiers,
+    abstract,
     source: pdfSource,
     authors: paper.authors.map((name) => ({ name })),
     publishedOn: null,

@@ -55,7 +55,14 @@ function referenceEntry(raw: string, line: number): BibliographicEntry {
   const isWork =
     Object.keys(identifiers).length > 0 || (year !== null && (urls.length === 0 || reading.print !== undefined));
   return {
-    ...{ line, title, authors, year, venue, identifiers, urls, raw },
+    line,
+    title,
+    authors,
+    year,
+    venue,
+    identifiers,
+    urls,
+    raw,
     kind: isWork ? 'paper' : 'other',
     kindReason: 'a reference',
     text: raw,
@@ -68,7 +75,11 @@ function toEntry(pdf: PdfLine, line: number): BibliographicEntry {
   const { title, authors, year, identifiers } = pdf;
   const alternatives = pdf.otherTitles.map((other) => ({ title: other, authors: [], year, venue: null }));
   return {
-    ...{ line, title, authors, year, identifiers },
+    line,
+    title,
+    authors,
+    year,
+    identifiers,
     kind: pdf.isThesis ? 'thesis' : 'paper',
     kindReason: 'a PDF',
     venue: null,

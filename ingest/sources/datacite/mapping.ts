@@ -84,7 +84,9 @@ function mapDoi(
     url: data.url ?? null,
     referencesStatus: references.length > 0 ? 'partial' : 'unknown',
     ...printDetails({
-      ...{ volume: data.container?.volume, issue: data.container?.issue, publisher: plainText(data.publisher) },
+      volume: data.container?.volume,
+      issue: data.container?.issue,
+      publisher: plainText(data.publisher),
       pages: pageRange(data.container?.firstPage, data.container?.lastPage),
     }),
   });

@@ -176,7 +176,9 @@ function printOf({ biblio, primary_location: place }: Work) {
   // A repository keeps a copy; it does not publish the work.
   const publisher = place?.source?.type === 'repository' ? null : place?.source?.host_organization_name;
   return printDetails({
-    ...{ volume: biblio?.volume, issue: biblio?.issue, publisher },
+    volume: biblio?.volume,
+    issue: biblio?.issue,
+    publisher,
     pages: pageRange(biblio?.first_page, biblio?.last_page),
   });
 }
