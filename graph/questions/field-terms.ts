@@ -10,7 +10,7 @@ const besideNames = /^(?:papers?|articles?|works?|research|literature|publicatio
 const preposition = /^(?:about|on|of|for|to|in|into|with)$/;
 const maxWords = 5;
 
-/** Of the titles with a name, so many and this share must have the same word beside it. */
+/** A neighbouring word belongs to a name if at least this many, and this share, of the titles with the name have it there too. */
 const usually = { titles: 3, share: 0.2 } as const;
 
 /**
@@ -41,7 +41,7 @@ export async function termsIn(
   return runs.length > 0 || terms.length > 0 || words.some(isQuoted) ? terms : onlyTerm(words, lookups, model);
 }
 
-/** For the whole text, and after a preposition, one title with the question's last words is enough. */
+/** Finds a term that is the whole text, or ends it after a preposition. There, one title that has the term is enough evidence. */
 async function closingTerm(
   words: readonly Word[],
   odds: readonly number[],
@@ -52,7 +52,7 @@ async function closingTerm(
   for (let start = Math.max(0, words.length - maxWords); start < Math.max(1, words.length - 1); start++) {
     if (odds.slice(start).every((each) => each > 0)) break;
     const [before, first] = [words[start - 1]?.folded ?? '^', words[start]!.folded];
-    // Examples have "clusters" alone, and "a roadmap for learning X", although titles have "deep learning radiomics".
+    // A word that training examples use in this place is part of the question: "clusters" alone, "learning" in "a roadmap for learning X".
     const isAsking =
       words.length === 1
         ? model.isCommon(first) || (model.knowsPair('^', first) && model.knowsPair(first, '$'))
@@ -64,7 +64,10 @@ async function closingTerm(
   return [];
 }
 
-/** In a question without a name, finds two words, or one after a preposition, that no example has so and several titles do. */
+/**
+ * Finds a term where the tagger saw no name: two words, or one after a preposition, that several titles have and no training
+ * example does. Without it, "teach me big data" would ask about the whole graph.
+ */
 async function onlyTerm(words: readonly Word[], lookups: Lookups, model: QuestionModel): Promise<Word[]> {
   const candidates = words.slice(1).flatMap((word, at) => {
     const before = words[at]!;

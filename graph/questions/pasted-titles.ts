@@ -13,7 +13,7 @@ export async function withTitleQuoted(text: string, names: Names): Promise<strin
   const typed = text.split(/[ \t]+/);
   if (typed.length <= minWords) return text;
   const folded = typed.map(fold);
-  // A title covers the middle of a short question, and often the end of its first sentence.
+  // Search for the words most likely to lie inside a pasted title: the middle ones, and those before a "?", "." or ":".
   const ends = typed.flatMap((word, at) =>
     at >= searched && at < typed.length - 1 && /[?.:]$/.test(word) ? at + 1 : [],
   );
@@ -34,7 +34,7 @@ export async function withTitleQuoted(text: string, names: Names): Promise<strin
         part.join(' '),
       );
       if (/^\W*["“„«]/.test(own!) || (before!.match(/["“”]/g) ?? []).length % 2 === 1) return text;
-      // The mark at its end may end the question too.
+      // Keep the title's final punctuation outside the quotes, unless the sentence goes on after it.
       const [, name, mark] = /^(.*?)([?.!,;]*)$/s.exec(own!.replace(/["“”„«»]/g, ''))!;
       return `${before} "${name}"${after!.match(/^\p{Ll}/u) && mark !== ',' ? '' : mark} ${after}`.trim();
     }
